@@ -1,4 +1,5 @@
-// Pastes that once got a false yes, or a needless "can't tell". They are made up, in the tools' layouts.
+// Pastes that once got a false yes, or a needless "can't tell". They are made up, in the tools' layouts, except for
+// etcd-learner-wrapped: etcdctl 3.4.23 printed that, after 100 lines of its log.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -19,6 +20,15 @@ for (const [name, off, ok, words] of [
   ["etcd-nospace", undefined, false, /alarm NOSPACE/],
   ["etcd-before-and-after", undefined, false, /2 of the 3 voting members/],
   ["patroni-paused", undefined, false, /Patroni is paused/],
+  ["patroni-with-standby-cluster", undefined, true, /standby cluster, which takes no writes: dr1/],
+  ["patroni-with-standby-cluster", ["pg1", "pg2"], false, /no replica is fit/],
+  ["etcd-learner-wrapped", undefined, true, /^Yes\. Your cluster survives/],
+  ["kcat-with-broker-minimum", "3", false, /^No\. Without broker 3, all writes stop/],
+  ["nodetool-selected-keyspaces", undefined, false, /`carts` has `SimpleStrategy` with replication factor 1/],
+  ["cockroach-one-copy", undefined, null, /^Can't tell: some ranges have fewer than three replicas/],
+  ["cockroach-replaced-node", undefined, true, /^Yes\b.* Decommission node `1`\./],
+  ["rpk-recovery-mode", undefined, false, /every broker is in recovery mode.*`recovery_mode_enabled`/],
+  ["es-two-nodes", undefined, null, /^Can't tell: too few master-eligible nodes may be left/],
 ]) {
   test(`${name} gets the answer ${ok}`, () => {
     const answer = quorate.judgeCluster(paste(name), { off });

@@ -124,15 +124,15 @@ fn only_a_cassandra_rack_that_is_safe_to_switch_off_gets_a_yes_and_steps() {
     for (cluster, level, title) in [
         (healthy, "all", "<h1>No, you can"),
         (status(3, "DN"), "local-quorum", "<h1>No, you can"),
-        (status(2, "UN"), "local-quorum", "<h1>It may not be safe"),
-        (status(3, "UJ"), "local-quorum", "<h1>Not yet: 10.0.0.11 is still joining"),
+        (status(2, "UN"), "local-quorum", "<h1>Can't tell: it may not be safe"),
+        (status(3, "UJ"), "local-quorum", "<h1>Can't tell: 10.0.0.11 is still joining"),
     ] {
         assert_says(&today_after(&cluster, &[("level", level), ("fail", "rack.1")]), &[title], &yes);
     }
     assert_says(&today(&ring(2, &[]), Some("dc.0")), &["if its clients move", "3 in dc1 and 3 in dc2"], &[]);
     let mut kafka = topic("", &["1,2,3"]);
     kafka.set_racks([(0, "a"), (1, "b"), (2, "c")]);
-    assert_says(&today(&kafka, Some("rack.1")), &["still work"], &["Yes", "nodetool", "Can I switch off"]);
+    assert_says(&today(&kafka, Some("rack.1")), &["<h1>Yes. Without rack b", "still work"], &["nodetool", "Can I switch off"]);
 }
 
 #[test]
@@ -193,7 +193,7 @@ fn shares_that_rule_out_rack_awareness_get_no_yes_for_a_rack() {
         cluster_in(&format!("Datacenter: dc1\n====\n{}", (0..6).map(line).collect::<Vec<_>>().concat()))
     };
     let (racks, simple, aware) = ([1, 1, 2, 2, 3, 3], [70, 50, 50, 40, 40, 50], [70, 30, 50, 50, 40, 60]);
-    for (has_tokens, title) in [(false, "<h1>It may not be safe"), (true, "<h1>No, you can")] {
+    for (has_tokens, title) in [(false, "<h1>Can't tell: it may not be safe"), (true, "<h1>No, you can")] {
         let cluster_with = |shares| cluster(racks, shares, has_tokens);
         assert_says(&today(&cluster_with(simple), Some("rack.0")), &[title, "probably uses"], &["Yes"]);
         assert_says(&today(&cluster_with(simple), Some("node.0")), &["Yes"], &["have <code>Network"]);
@@ -243,7 +243,7 @@ fn two_nodes_down_in_different_racks_are_a_problem_now() {
     cluster.nodes[0].state = NodeState::Down;
     assert_says(
         &today(&cluster, None),
-        &["<h1>Right now, LOCAL_QUORUM may be failing for some or all data"],
+        &["<h1>Can't tell: right now, LOCAL_QUORUM may be failing for some or all data"],
         &[],
     );
 }

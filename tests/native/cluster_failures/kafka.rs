@@ -266,8 +266,8 @@ fn an_assumed_setting_is_not_enough_to_say_that_nothing_has_stopped() {
 }
 
 #[test]
-fn good_news_that_depends_on_the_assumed_setting_says_so_in_its_headline() {
-    let unless = ", unless min.insync.replicas is 2</h1>";
+fn an_answer_that_depends_on_the_assumed_setting_says_so_in_its_headline() {
+    let unless = "<h1>Can't tell: it depends on min.insync.replicas</h1>";
     let replicas = ["1,2", "1,3", "4,5"];
     let cluster = topic("", &replicas);
     for page in [today(&cluster, None), today(&cluster, Some("node.0")), report(&cluster)] {
@@ -279,7 +279,7 @@ fn good_news_that_depends_on_the_assumed_setting_says_so_in_its_headline() {
     assert_says(&today(&topic("min.insync.replicas=1", &replicas), None), &["survives"], &[unless]);
 
     let mut cluster = topic("", &["1,2,3"]);
-    assert_says(&today(&cluster, None), &["any two brokers, if "], &[unless, "fail already"]);
+    assert_says(&today(&cluster, None), &["<h1>Yes", "also your only controllers"], &["any two brokers", "fail already"]);
     cluster.datasets[0].partitions[0].replicas[1..].iter_mut().for_each(|it| it.is_in_sync = false);
     assert_says(&today(&cluster, None), &["is 2, writes to the only partition fail already."], &[]);
 }

@@ -75,11 +75,11 @@ fn one_weak_keyspace_turns_a_yes_into_a_no() {
     for (class, title, cause) in [
         (two, "<h1>No, you can", "has replication factor 2 in dc1."),
         (SIMPLE_ONE, "<h1>No, you can", "with replication factor 1."),
-        (SIMPLE_THREE, "<h1>It may not be safe", "nodetool ring"),
-        ("EverywhereStrategy'", "<h1>It may not be safe", "an unusual replication"),
-        ("NetworkTopologyStrategy', 'dc1': '3/1'", "<h1>It may not be safe", "an unusual replication"),
-        ("NetworkTopologyStrategy', 'dc1': '3', 'gone': '3'", "<h1>It may not be safe", "3 in gone"),
-        ("NetworkTopologyStrategy', 'DC1': '3'", "<h1>It may not be safe", "no data centre “DC1”"),
+        (SIMPLE_THREE, "<h1>Can't tell: it may not be safe", "nodetool ring"),
+        ("EverywhereStrategy'", "<h1>Can't tell: it may not be safe", "an unusual replication"),
+        ("NetworkTopologyStrategy', 'dc1': '3/1'", "<h1>Can't tell: it may not be safe", "an unusual replication"),
+        ("NetworkTopologyStrategy', 'dc1': '3', 'gone': '3'", "<h1>Can't tell: it may not be safe", "3 in gone"),
+        ("NetworkTopologyStrategy', 'DC1': '3'", "<h1>Can't tell: it may not be safe", "no data centre “DC1”"),
     ] {
         let keyspaces = [("logs", class), ("shop", THREE), ("users", THREE)];
         assert_says(&without_rack(&keyspaces), &[title, "<code>logs</code>", cause], &["Yes", "shop"]);
@@ -97,7 +97,7 @@ fn a_misspelled_data_centre_is_the_headline_and_the_first_step() {
     assert_says(
         &today(&cluster_in(&(status(1) + &listing(&keyspaces))), None),
         &[
-            "<h1>Some replicas belong in “DC1”",
+            "<h1>Can't tell: some replicas belong in “DC1”",
             "Check the data centres of keyspaces “logs” and “users”.",
             "Logins are at risk",
         ],
@@ -119,7 +119,7 @@ fn a_node_that_is_down_already_has_its_own_deadline_and_hides_nothing() {
         &["<h1>Yes", "from when it went down"],
         &["Be back within"],
     );
-    assert_says(&today(&cluster, None), &["<h1>Losing another node may stop", "If you lose rack2,"], &[]);
+    assert_says(&today(&cluster, None), &["<h1>Can't tell: losing another node may stop", "If you lose rack2,"], &[]);
     assert_says(&report(&cluster), &["known to be harmless"], &["except maybe for logins"]);
     let typo = "NetworkTopologyStrategy', 'DC1': '3'";
     let cluster = cluster_in(&(one_down + &listing(&[("shop", THREE), ("old", typo)])));
@@ -200,7 +200,7 @@ fn a_keyspace_in_one_data_centre_stops_with_it() {
     }
     assert_says(&today(&cluster, Some("dc.6")), &["<h1>Yes"], &[]);
     let cluster = cluster_in(&(status(2) + &listing(&[("old", SIMPLE_THREE)])));
-    assert_says(&today(&cluster, Some("rack.1")), &["<h1>It may not be safe"], &["nodetool ring"]);
+    assert_says(&today(&cluster, Some("rack.1")), &["<h1>Can't tell: it may not be safe"], &["nodetool ring"]);
 }
 
 #[test]
@@ -216,7 +216,7 @@ fn the_advice_fits_the_place_of_the_clients() {
 }
 
 #[test]
-fn a_list_that_is_cut_off_or_filtered_is_not_used() {
+fn a_list_that_is_cut_off_is_not_used_but_a_filtered_one_is() {
     let whole = listing(&[("logs", SIMPLE_ONE), ("shop", THREE)]);
     let keyspaces = |text: &str| cluster_in(&(status(1) + text)).keyspaces.len();
     assert_eq!(keyspaces(&whole), 2);
@@ -224,7 +224,7 @@ fn a_list_that_is_cut_off_or_filtered_is_not_used() {
         assert_eq!(keyspaces(&whole[..at]), 0, "{}", &whole[..at]);
         assert!(matches!(keyspaces(&whole[at..]), 0 | 2), "{}", &whole[at..]);
     }
-    assert_eq!(keyspaces(&whole.replace("system_schema", "other")), 0);
+    assert_eq!(keyspaces(&whole.replace("system_schema", "other")), 3);
 }
 
 #[test]
@@ -282,7 +282,7 @@ fn tokens_do_not_change_an_answer_that_the_racks_decide() {
     cluster.place_token_ranges();
     for [overview, answer] in [without_tokens, [None, Some("node.6")].map(|failure| today(&cluster, failure))]
     {
-        assert_says(&overview, &["<h1>Right now, LOCAL_QUORUM fails for some or all data"], &[]);
+        assert_says(&overview, &["<h1>No. Right now, LOCAL_QUORUM fails for some or all data"], &[]);
         assert_says(&answer, &["<h1>Yes"], &[]);
     }
 }

@@ -139,7 +139,7 @@ fn search_replicas_neither_lag_nor_get_an_all_clear() {
     for name in ["search-replicas.txt", "search-only-index-green.txt"] {
         assert_says(
             &today(&dumped(&format!("opensearch/{name}")), None),
-            &["any one node, unless you lose a search replica", "We left out search replicas"],
+            &["<h1>Can't tell: a search replica may be lost", "We left out search replicas"],
             &["Under-replicated", "Repair", "All data can"],
         );
     }
@@ -155,7 +155,7 @@ fn a_red_opensearch_cluster_is_told_to_look_for_the_node_that_left() {
 fn mongodb_gets_no_plain_all_clear_where_the_real_cluster_stopped() {
     for (name, killed, says) in [
         // Port 28123 is an arbiter. Majority writes to its shard timed out.
-        ("arbiter-listed", "28122", "still work, unless a shard has an arbiter"),
+        ("arbiter-listed", "28122", "Can't tell: a shard may have an arbiter"),
         ("arbiter-unlisted", "28121", "write to 8 of 40 chunks"),
         ("arbiter-listed", "28111 28112", "write to 28 of 39 chunks"),
         ("arbiter-listed", "28131", "4 of 39 chunks go offline"),
@@ -193,7 +193,7 @@ fn redis_without_a_majority_is_told_to_promote_replicas_before_restarting_master
 fn cluster_shards_is_not_trusted_to_show_dead_nodes() {
     // Two of the three masters had been dead for 30 seconds.
     let page = today(&dumped("redis/v8-no-majority.cluster-shards.txt"), None);
-    assert_says(&page, &["if the output is right", "can list dead nodes as online"], &["All data can"]);
+    assert_says(&page, &["<h1>Can't tell", "can list dead nodes as online"], &["All data can"]);
     let page = today(&dumped("redis/v8-uncovered.cluster-shards.txt"), None);
     assert_says(&page, &["Bring back"], &["Give every slot a master"]);
 }

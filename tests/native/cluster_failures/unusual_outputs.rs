@@ -49,7 +49,7 @@ fn no_plan_drops_the_observers_even_after_saving() {
 fn outputs_that_disagree_about_a_node_get_no_plain_yes() {
     for failure in [None, Some("rack.1")] {
         let page = |first| today(&cluster_in(&(status(first) + &status("UN"))), failure);
-        assert_says(&page("DN"), &["if the last output is right</h1>", "check the network"], &[]);
+        assert_says(&page("DN"), &["<h1>Can't tell: your outputs disagree</h1>", "check the network"], &[]);
         assert_says(&page("UN"), &["at QUORUM or LOCAL_QUORUM</h1>"], &["disagree"]);
     }
 }

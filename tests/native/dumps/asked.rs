@@ -206,7 +206,7 @@ fn others() -> [(&'static str, String, String); 7] {
 }
 
 /// Commands that repair or show something to the reader. No answer waits for their output.
-const ACTIONS: [&str; 13] = [
+const ACTIONS: [&str; 14] = [
     "nodetool assassinate",
     "nodetool removenode",
     "nodetool repair",
@@ -216,6 +216,7 @@ const ACTIONS: [&str; 13] = [
     "_cluster/allocation/explain",
     "etcdctl alarm disarm",
     "patronictl resume",
+    "cockroach node decommission",
     // These are outputs of their own.
     "nodetool status",
     "cluster shards",

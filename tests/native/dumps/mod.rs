@@ -12,6 +12,7 @@ mod page;
 mod ring;
 mod signs;
 mod states;
+mod verdicts;
 mod vitals;
 
 use quorate_cluster::own_cluster::{Cluster, Partition, read::read};

@@ -65,13 +65,13 @@ pub enum Alarm {
     FailedCheck,
     /// A Redis replica reports `master_link_status:down`.
     LinkDown,
-    /// Kafka's controllers have no leader, Redpanda is unhealthy, or Elasticsearch has no master or blocks writes.
+    /// Kafka's controllers have no leader, Redpanda is unhealthy, Redis's slots are failing, or Elasticsearch has no master or blocks writes.
     Error,
     /// Elasticsearch is red, or yellow although no pasted shard lacks a copy.
     MissingShards,
     /// A disk of Elasticsearch is at the default flood stage.
     FullDisk,
-    /// A Redis master lists a replica that isn't online, or that lags.
+    /// A Redis master lists a replica that isn't online or that lags, or MongoDB's shell prints such a lag.
     LaggingReplica,
     /// A Redis master has `min-replicas-to-write`.
     NeedsReplicas,
@@ -81,6 +81,8 @@ pub enum Alarm {
     NoFailover,
     /// CockroachDB's counts or a zone's settings show ranges with fewer than three replicas.
     FewCopies,
+    /// `_cat/indices` or `rpk topic list` shows data with one replica, and the layout lacks it.
+    SingleCopy,
     /// The paste has Cassandra keyspaces that we couldn't use.
     UnreadKeyspaces,
     /// The paste has the output of another system too, and that gets no yes.

@@ -122,14 +122,15 @@ impl Group {
         }
     }
 
-    /// A server that fails takes its member of the store with it.
+    /// A server that fails takes its member of the store with it. That member may have another name, so the store must be able to spare any.
     fn of_store(&self, store: &Group, off: &[usize]) -> Option<Fault> {
         let names = off
             .iter()
             .filter_map(|at| self.members.get(*at))
             .flat_map(|it| it.aliases.iter().chain([&it.name]));
         let lost: Vec<usize> = names.filter_map(|name| store.named(&[name]).ok()).flatten().collect();
-        (store.vitals(&lost).verdict() != Verdict::Yes).then_some(Fault::Store)
+        let is_fragile = !off.is_empty() && store.verdict() != Verdict::Yes;
+        (is_fragile || store.vitals(&lost).verdict() != Verdict::Yes).then_some(Fault::Store)
     }
 
     pub fn running(&self) -> impl Iterator<Item = usize> {

@@ -8,14 +8,22 @@ use alloc::collections::{BTreeMap, BTreeSet};
 
 const MAX_INDICES: usize = 100_000;
 
-/// The last colour of each index. That of the whole cluster has an empty name.
 #[derive(Default)]
-pub(super) struct Colours<'a>(BTreeMap<&'a str, &'a str>);
+pub(super) struct Colours<'a> {
+    /// The last colour of each index. That of the whole cluster has an empty name.
+    by_index: BTreeMap<&'a str, &'a str>,
+    /// Green says nothing against an index without replicas.
+    without_replicas: BTreeSet<&'a str>,
+}
 
 impl<'a> Colours<'a> {
     pub(super) fn line(&mut self, words: &[&'a str]) {
         match words {
-            [colour, "open" | "close", index, ..] => self.add(index, colour),
+            // The id, and the numbers of shards and of replicas follow.
+            [colour, "open" | "close", index, rest @ ..] => {
+                self.add(index, colour);
+                self.count_replicas(index, rest.get(2).copied());
+            }
             // The time and the cluster's name come first, and the share of active shards comes last.
             [_, _, _, colour, .., share] if share.ends_with('%') => self.add("", colour),
             [key, .., colour] if key.trim_matches(['"', ':']) == "status" => {
@@ -27,13 +35,25 @@ impl<'a> Colours<'a> {
 
     pub(super) fn object(&mut self, value: &Value<'a>) {
         if let Some(colour) = value.text_of("health").or(value.text_of("status")) {
-            self.add(value.text_of("index").unwrap_or(value.key), colour);
+            let index = value.text_of("index").unwrap_or(value.key);
+            self.add(index, colour);
+            self.count_replicas(index, value.text_of("rep").or(value.text_of("number_of_replicas")));
         }
     }
 
+    fn count_replicas(&mut self, index: &'a str, count: Option<&str>) {
+        if count == Some("0") && self.without_replicas.len() < MAX_INDICES {
+            self.without_replicas.insert(index);
+        }
+    }
+
+    pub(super) fn without_replicas(&self) -> impl Iterator<Item = &'a str> {
+        self.without_replicas.iter().copied()
+    }
+
     fn add(&mut self, index: &'a str, colour: &'a str) {
-        if matches!(colour, "green" | "yellow" | "red") && self.0.len() < MAX_INDICES {
-            self.0.insert(index, colour);
+        if matches!(colour, "green" | "yellow" | "red") && self.by_index.len() < MAX_INDICES {
+            self.by_index.insert(index, colour);
         }
     }
 
@@ -47,6 +67,6 @@ impl<'a> Colours<'a> {
         let is_alarming = |(index, colour): (&&str, &&str)| {
             *colour == "red" || *colour == "yellow" && !explained.contains(index)
         };
-        self.0.iter().any(is_alarming).then_some(Alarm::MissingShards)
+        self.by_index.iter().any(is_alarming).then_some(Alarm::MissingShards)
     }
 }

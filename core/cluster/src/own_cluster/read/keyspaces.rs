@@ -58,6 +58,8 @@ pub(super) struct Keyspaces<'a> {
     cut_list: Option<&'a str>,
     /// True if a line had a replication that we couldn't read, until a complete list follows.
     has_unread: bool,
+    /// The number of nodes that the last `nodetool describecluster` couldn't reach.
+    unreachable: usize,
     place: Place,
     /// True if a keyspace lists the racks for its replicas, as ScyllaDB's can.
     lists_racks: bool,
@@ -97,7 +99,8 @@ impl<'a> Keyspaces<'a> {
     pub(super) fn line(&mut self, line: &Line<'a, '_>, flaws: &mut Flaws<'a>) -> bool {
         self.lists_racks |= line.words.iter().any(|word| word.contains("['")) && lists_keyspaces(line.text);
         let is_ours = self.description(line, flaws) || self.row(line, flaws);
-        if !is_ours && CLASSES.iter().any(|class| line.text.contains(class)) && !words::is_prose(line.text) {
+        let is_sentence = || words::is_prose(line.text) && !line.text.contains("class");
+        if !is_ours && CLASSES.iter().any(|class| line.text.contains(class)) && !is_sentence() {
             self.close_list();
             self.has_unread = true;
         }
@@ -136,7 +139,13 @@ impl<'a> Keyspaces<'a> {
         match (line.words, self.place) {
             (["Cluster", "Information:"], _) => {
                 self.close_list();
-                self.place = Place::ClusterInformation;
+                (self.place, self.unreachable) = (Place::ClusterInformation, 0);
+            }
+            (["UNREACHABLE:", nodes @ ..], Place::ClusterInformation) => {
+                self.unreachable = self.unreachable.max(nodes.len());
+            }
+            (["Unreachable:", count], Place::ClusterInformation) => {
+                self.unreachable = self.unreachable.max(count.parse().unwrap_or(0));
             }
             (
                 ["CREATE", "KEYSPACE", "IF", "NOT", "EXISTS", name, ..] | ["CREATE", "KEYSPACE", name, ..],
@@ -233,6 +242,10 @@ impl<'a> Keyspaces<'a> {
 
     /// Returns true if the cluster got the keyspaces.
     pub(super) fn assign(&self, cluster: &mut Cluster) -> bool {
+        let down = cluster.nodes.iter().filter(|node| !node.state.is_running()).count();
+        if cluster.database == Database::Cassandra && self.unreachable > down + cluster.leftovers.len() {
+            cluster.omission = Some(Omission::EarlierStates);
+        }
         let strategies = &self.known;
         let applies = !strategies.is_empty() && cluster.database == Database::Cassandra;
         if applies {

@@ -111,21 +111,30 @@ impl<'a> ReplicaSets<'a> {
         self.unread = self
             .unread
             .or(listed.iter().find(|it| it.is_complete && address(it).is_none()).map(|it| it.text));
-        let name = document.text_of("set").or(document.text_of("_id")).unwrap_or_default();
-        let known = self.sets.iter().position(|set| set.name == name);
-        if known.is_none() && self.sets.len() < MAX_CLUSTERS {
-            self.sets.push(Set { name, ..Set::default() });
-        }
-        self.current = known.unwrap_or(self.sets.len() - 1);
+        self.turn_to(document.text_of("set").or(document.text_of("_id")).unwrap_or_default());
         let set = &mut self.sets[self.current];
         set.votes = document.text_of("votingMembersCount").or(set.votes);
         // A member that a later output lacks has been removed.
         set.members.retain(|member| !document.is_complete || listed.iter().any(|entry| member.is(entry)));
     }
 
+    fn turn_to(&mut self, name: &'a str) {
+        let known = self.sets.iter().position(|set| set.name == name);
+        if known.is_none() && self.sets.len() < MAX_CLUSTERS {
+            self.sets.push(Set { name, ..Set::default() });
+        }
+        self.current = known.unwrap_or(self.sets.len() - 1);
+    }
+
     fn add(&mut self, address: &'a str, value: &Value<'a>) {
         if self.sets.is_empty() {
             self.sets.push(Set::default());
+        }
+        // A shortened list doesn't name its set. A member that the last set lacks belongs to another.
+        let last = &self.sets[self.current];
+        let has_ids = last.members.iter().any(|member| !member.id.is_empty());
+        if has_ids && id(value).is_empty() && !last.members.iter().any(|member| member.is(value)) {
+            self.turn_to("");
         }
         let members = &mut self.sets[self.current].members;
         let at = members.iter().position(|member| member.is(value)).unwrap_or(members.len());
@@ -194,6 +203,16 @@ impl<'a> ReplicaSets<'a> {
         let members = self.of(cluster).take(usize::from(is_clear)).flat_map(|set| &set.members);
         members.filter(|member| member.has_vote != Some(false)).map(voter).collect()
     }
+}
+
+/// True if the last `rs.printSecondaryReplicationInfo()` has a line such as `3600 secs (1 hrs) behind the primary`.
+pub(super) fn reports_lag(text: &str) -> bool {
+    let last = text.rsplit("ReplicationInfo(").next().unwrap_or(text);
+    let seconds =
+        |line: &str| line.split_once(" secs")?.0.rsplit([' ', '\t', '\'', '"']).next()?.parse::<i64>().ok();
+    last.lines()
+        .filter(|line| line.contains("behind the primary"))
+        .any(|line| seconds(line) > Some(MAX_LAG_SECONDS))
 }
 
 /// The address of a member. Like a shard, a member has an `_id` and a `host`. But its id is a number, and its host doesn't begin

@@ -6,7 +6,7 @@ use super::{
     colours::Colours,
     groups, keyspaces,
     outputs::{Piece, pieces},
-    replica_set::ReplicaSets,
+    replica_set::{self, ReplicaSets},
     settings,
     words::{self, is_digits},
 };
@@ -20,13 +20,16 @@ use crate::{
 };
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
-/// Each alarm has its system, the text that raises it, and the text that ends it, both without quotes and spaces.
-const ALARMS: [(Alarm, Database, &str, &str); 9] = [
+/// Each alarm has its system, the text that raises it, and the text that ends it, both without quotes and spaces. If the
+/// second text continues the first, any other continuation raises it.
+const ALARMS: [(Alarm, Database, &str, &str); 11] = [
     (Alarm::ClusterDown, Database::Redis, "cluster_state:fail", "cluster_state:ok"),
     (Alarm::ClusterDown, Database::Redis, "CLUSTERDOWN", "OK"),
     (Alarm::Disagreement, Database::Redis, "[ERR]Nodesdon", "[OK]Allnodesagree"),
     (Alarm::FailedCheck, Database::Redis, "[ERR]", "PerformingClusterCheck"),
     (Alarm::LinkDown, Database::Redis, "master_link_status:down", "master_link_status:up"),
+    (Alarm::Error, Database::Redis, "cluster_slots_ok:", "cluster_slots_ok:16384"),
+    (Alarm::RecoveryMode, Database::Kafka, "Nodesinrecoverymode:[", "Nodesinrecoverymode:[]"),
     (Alarm::Error, Database::Kafka, "LeaderId:-1", "LeaderId:"),
     (Alarm::Error, Database::Kafka, "Healthy:false", "Healthy:true"),
     (Alarm::Error, Database::Elasticsearch, "master_not_discovered_exception", "STARTED"),
@@ -59,6 +62,10 @@ pub fn signs(text: &str, cluster: &Cluster) -> Signs {
 fn alarm(text: &str, cluster: &Cluster, found: &Found) -> Option<Alarm> {
     let is = |database| cluster.database == database;
     let hides_flags = found.is_check && cluster.omission == Some(Omission::UnreachableNodes);
+    let listed = map_of(cluster.datasets.iter().map(|dataset| (dataset.name.as_str(), ())));
+    let topics = groups::topics_with_one_replica(if is(Database::Kafka) { text } else { "" });
+    let has_single_copy =
+        topics.chain(found.colours.without_replicas()).any(|name| !listed.contains_key(name));
     let all = [
         found.alarms.iter().map(|(at, _)| ALARMS[*at].0).min(),
         found.sets.alarm(cluster),
@@ -69,6 +76,8 @@ fn alarm(text: &str, cluster: &Cluster, found: &Found) -> Option<Alarm> {
         settings::contradiction(text, cluster),
         (is(Database::CockroachDb) && cockroachdb::leaders_show_few_copies(text)).then_some(Alarm::FewCopies),
         (is(Database::Cassandra) && keyspaces::are_left_out(text, cluster)).then_some(Alarm::UnreadKeyspaces),
+        (is(Database::MongoDb) && replica_set::reports_lag(text)).then_some(Alarm::LaggingReplica),
+        has_single_copy.then_some(Alarm::SingleCopy),
         groups::alarm(text, cluster.database),
         hides_flags.then_some(Alarm::HiddenFlags),
     ];
@@ -210,8 +219,10 @@ impl<'a> Found<'a> {
         let command = self.command;
         let is_repeated = |earlier: &str| earlier == command && earlier.as_ptr() != command.as_ptr();
         self.alarms.retain(|(at, by)| !is_repeated(by) || !line.contains(ALARMS[*at].3));
+        let raises =
+            |mark: &str, end: &str| line.contains(mark) && !(end.starts_with(mark) && line.contains(end));
         let raised =
-            ALARMS.iter().position(|(_, system, mark, _)| *system == database && line.contains(mark));
+            ALARMS.iter().position(|(_, system, mark, end)| *system == database && raises(mark, end));
         if self.alarms.len() < MAX_ALARMS {
             self.alarms.extend(raised.map(|at| (at, command)));
         }
@@ -296,11 +307,13 @@ impl<'a> Found<'a> {
             return;
         }
         // Without a header, the mark of the elected master shows which column has the roles.
-        let is_row = has_number || words.len() <= 4;
+        // Redis's `cluster nodes` has `master -` too.
+        let is_of_redis = words.iter().any(|word| matches!(*word, "connected" | "disconnected"));
+        let is_row = (has_number || words.len() <= 4) && !is_of_redis;
         let is_marked =
             |at: usize| is_row && words[at + 1..].iter().take(2).any(|word| matches!(*word, "*" | "-"));
         let is_shard = words.iter().any(|word| super::elasticsearch::STATES.contains(word));
-        self.is_in_list &= !is_shard;
+        self.is_in_list &= !is_shard && !is_of_redis;
         let mut columns = (0..words.len()).filter(|at| !is_shard && (self.is_in_list || is_marked(*at)));
         // A node's name may look like roles, so only one cell counts. Empty cells shift the others.
         let known = self.role_column.filter(|(_, width)| *width == words.len() && self.is_in_list);

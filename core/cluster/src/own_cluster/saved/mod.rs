@@ -57,7 +57,7 @@ const OMISSIONS: [(Omission, &str); 11] = [
     (Omission::Priorities, "priorities"),
 ];
 
-const ALARMS: [(Alarm, &str); 19] = [
+const ALARMS: [(Alarm, &str); 20] = [
     (Alarm::NoPrimary, "no-primary"),
     (Alarm::SeveralPrimaries, "several-primaries"),
     (Alarm::ClusterDown, "cluster-down"),
@@ -75,6 +75,7 @@ const ALARMS: [(Alarm, &str); 19] = [
     (Alarm::NeedsCopies, "needs-copies"),
     (Alarm::NoFailover, "no-failover"),
     (Alarm::FewCopies, "few-copies"),
+    (Alarm::SingleCopy, "single-copy"),
     (Alarm::UnreadKeyspaces, "unread-keyspaces"),
     (Alarm::OtherSystem, "other-system"),
 ];

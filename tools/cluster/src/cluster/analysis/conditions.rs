@@ -117,7 +117,7 @@ pub(in crate::cluster) const fn omission(cluster: &Cluster) -> &'static str {
             "Frozen shards need no replicas: another frozen node can recover them from their snapshot."
         }
         Some(Omission::EarlierStates) => {
-            "Your outputs disagree on which nodes are down, and we used the last one. If they are from the same moment, check the network."
+            "Your outputs disagree on which nodes are down, and we used the last list of nodes. If they are from the same moment, check the network."
         }
         Some(Omission::Lag) => {
             "This output doesn't show whether replicas lag (`rpk cluster health`). Without `min.insync.replicas`, we assume that a write needs a majority, as in Redpanda."

@@ -149,10 +149,10 @@ pub(in crate::cluster) const fn alarm_words(alarm: Alarm) -> [&'static str; 4] {
             "The other nodes also need room for its shards.",
         ],
         Alarm::LaggingReplica => [
-            "a replica lags behind its master",
+            "a replica lags",
             "It misses writes, and may refuse to take over.",
             "Find out why it lags.",
-            "Wait until it is online without lag before you stop a master.",
+            "Wait until it is online without lag before you stop another node.",
         ],
         Alarm::NeedsReplicas => [
             "writes need a number of replicas",
@@ -187,6 +187,12 @@ pub(in crate::cluster) const fn alarm_words(alarm: Alarm) -> [&'static str; 4] {
             "The counts or a zone's settings show that. Such a range stops if one of its nodes fails.",
             "Give every zone at least three replicas.",
             "`SHOW ALL ZONE CONFIGURATIONS` lists `num_replicas` for each.",
+        ],
+        Alarm::SingleCopy => [
+            "some data has only one replica",
+            "A list in the paste shows that, but not which node has it. That data stops if its node fails.",
+            "Add replicas before you stop a node.",
+            "Or paste the layout of that data too.",
         ],
         Alarm::UnreadKeyspaces => [
             "we couldn't use all keyspaces in the paste",

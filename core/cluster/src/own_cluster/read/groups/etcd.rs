@@ -87,6 +87,8 @@ impl<'a> Reader<'a> for Status<'a> {
         let cells: Vec<&str> = cells(line).filter(|cell| !cell.is_empty()).collect();
         let flag = cells.iter().position(|cell| cell.parse::<bool>().is_ok());
         let mut error = line.find("alarm:").or(line.find("Alarm(s):")).map(|at| &line[at..]);
+        // A write gets this error while the alarm is raised.
+        error = error.or(line.contains("database space exceeded").then_some(ALARMS[0]));
         let health = line.split_once(" is healthy").map(|it| (it.0, true));
         let health = health.or(line.split_once(" is unhealthy").map(|it| (it.0, false)));
         // `cluster-health` of version 2.

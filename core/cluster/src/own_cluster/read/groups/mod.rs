@@ -18,6 +18,7 @@ use crate::{
 use alloc::vec::Vec;
 
 pub(super) use redis::is_current as is_current_replica;
+pub(super) use redpanda::topics_with_one_replica;
 
 const MAX_MEMBERS: usize = 100;
 /// Next to a layout that is longer than this, we look for groups only if the text has one of [`MARKS`].
@@ -55,13 +56,21 @@ fn groups(text: &str, database: Option<Database>) -> Vec<Group> {
         Some(patroni) => Some(Group { store: store.map(Into::into), ..patroni }),
         None => store,
     };
-    let redpanda = scan::<redpanda::Overview>(text);
+    let mut redpanda = scan::<redpanda::Overview>(text);
+    // A layout of Kafka says where that replica is.
+    if let Some(Group { now, .. }) = redpanda.as_mut().filter(|_| database != Some(Database::Kafka)) {
+        now.copies = now
+            .copies
+            .or_broken(topics_with_one_replica(text).next().map(|_| Fault::Alarm(Alarm::SingleCopy)));
+    }
+    let replication =
+        scan::<redis::Replication>(text).map(|group| redis::with_stated_priorities(group, text));
     let is_read_already = |voters: &Group| match voters.system {
         System::KafkaControllers => redpanda.is_some() || database == Some(Database::Kafka),
         _ => database == Some(Database::Elasticsearch),
     };
     let voters = voters(text, None).filter(|voters| !is_read_already(voters));
-    [first, redpanda, scan::<redis::Replication>(text), voters].into_iter().flatten().collect()
+    [first, redpanda, replication, voters].into_iter().flatten().collect()
 }
 
 /// The alarm that the groups in a text raise for a cluster with partitions. Its layout doesn't clear any of their faults.

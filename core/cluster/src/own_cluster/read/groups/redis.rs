@@ -3,7 +3,10 @@
 
 use super::{MAX_MEMBERS, Reader};
 use crate::{
-    own_cluster::read::words::{clipped, is_digits},
+    own_cluster::read::{
+        settings::values,
+        words::{clipped, is_digits},
+    },
     vitals::{Evidence, Fault, Group, HealthChecks, Member, Role, Sentinels, State, System, Unseen},
 };
 use alloc::{format, string::String, vec::Vec};
@@ -60,6 +63,18 @@ fn bare(line: &str) -> &str {
 pub(in crate::own_cluster::read) fn is_current(fields: &str) -> bool {
     field(fields, "state=") == "online"
         && field(fields, "lag=").parse().is_ok_and(|lag: u64| lag <= MAX_LAG_SECONDS)
+}
+
+/// A replica's own output or file has its priority, but not its address. So a priority of 0 may be that of any replica.
+pub(super) fn with_stated_priorities(mut group: Group, text: &str) -> Group {
+    let is_shown = matches!(group.system, System::Redis(Sentinels { shows_priorities: true, .. }));
+    if !is_shown
+        && values(text, &[&["slave", "priority"], &["replica", "priority"]]).any(|value| value == "0")
+    {
+        let followers = group.members.iter_mut().filter(|member| member.role == Role::Follower);
+        followers.for_each(|member| member.state = State::Doubtful);
+    }
+    group
 }
 
 fn field<'a>(fields: &'a str, key: &str) -> &'a str {
@@ -144,6 +159,10 @@ impl<'a> Reader<'a> for Replication<'a> {
             self.info.0.clear();
         }
         self.is_in_reply = false;
+        // This field only exists if writes need a number of replicas, so an earlier reply of 0 is out of date.
+        if field.0 == "min_slaves_good_slaves" {
+            self.replies.retain(|reply| reply.number(&MIN_REPLICAS) != Some(0));
+        }
         let is_ours = field.0 == "role" || !self.info.0.is_empty();
         if is_ours {
             self.info.add(field);
@@ -171,12 +190,6 @@ impl<'a> Reader<'a> for Replication<'a> {
         let alarm = Evidence::NotNeeded.or_broken((!is_up).then_some(Fault::Error));
         let leader = Evidence::Seen.or_broken(self.has_other_view(&members).then_some(Fault::OtherView));
         let shows_priorities = priorities.iter().all(|is_shown| *is_shown);
-        // A replica's own output has its priority, but not its address.
-        if !shows_priorities && fields.contains(&("slave_priority", "0")) {
-            for member in &mut members {
-                member.state = State::Doubtful;
-            }
-        }
         if self.info.get(&["role"]) == Some("master") {
             let (ip, port) = self.master().and_then(|it| it.get(&["ip"]).zip(it.get(&["port"]))).unzip();
             let address = ip.zip(port).map(|(ip, port)| format!("{ip}:{port}"));
@@ -197,7 +210,6 @@ impl<'a> Reader<'a> for Replication<'a> {
             Some(master.number(&["quorum"])?.max(all / 2 + 1))
         });
         let stated = self.replies.iter().rev().find_map(|it| it.number(&MIN_REPLICAS));
-        // This field only exists if writes need a number of replicas.
         let good = self.info.number(&["min_slaves_good_slaves"]);
         let min_replicas = if good.is_some() { stated } else { stated.or(Some(0)) };
         let is_short = good.is_some_and(|good| good < stated.unwrap_or(1));

@@ -76,3 +76,17 @@ impl<'a> Reader<'a> for Overview<'a> {
         Some(Group { system: System::Redpanda, members, now, message, store: None })
     }
 }
+
+/// The names in the last `rpk topic list` that have one replica.
+pub(in crate::own_cluster::read) fn topics_with_one_replica(text: &str) -> impl Iterator<Item = &str> {
+    let is_header =
+        |rest: &&str| rest.split_ascii_whitespace().take(3).eq(["NAME", "PARTITIONS", "REPLICAS"]);
+    let start = text.rmatch_indices("NAME ").map(|(at, _)| &text[at..]).find(is_header);
+    let rows = start.unwrap_or_default().lines().skip(1).map_while(|line| {
+        match line.split_ascii_whitespace().take(4).collect::<Vec<_>>()[..] {
+            [name, partitions, replicas] if is_digits(partitions) => Some((name, replicas)),
+            _ => None,
+        }
+    });
+    rows.filter(|(_, replicas)| *replicas == "1").map(|(name, _)| name)
+}

@@ -1,0 +1,61 @@
+//! One verdict chooses the page's headline, its table and its marks, and the answer for scripts.
+
+use super::{dumps, states::judged};
+use quorate_cluster::own_cluster::{Scope, read::read};
+use quorate_figures::{picture::to_html, tool::Tool};
+use quorate_tool_cluster::cluster::Page;
+use std::{fs, path::Path};
+
+/// The dumps and the pastes that have one cluster with partitions.
+fn samples() -> Vec<String> {
+    let pastes = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("pastes")).unwrap();
+    let pastes = pastes.map(|entry| fs::read_to_string(entry.unwrap().path()).unwrap());
+    let all = dumps().into_iter().map(|(_, text)| text).chain(pastes);
+    all.filter(|text| read(text).clusters.len() == 1).collect()
+}
+
+fn html(page: &mut Page) -> String {
+    page.finish();
+    page.elements().iter().map(to_html).collect()
+}
+
+fn between<'a>(html: &'a str, start: &str, end: &str) -> Option<&'a str> {
+    Some(html.split_once(start)?.1.split_once(end)?.0)
+}
+
+#[track_caller]
+fn assert_first_words(html: &str, survives: Option<bool>) {
+    let headline = between(html, "<h1", "</h1>").and_then(|tag| tag.split_once('>')).expect("a headline").1;
+    let expected = survives.map_or("Can't tell", |survives| if survives { "Yes" } else { "No" });
+    assert_eq!(headline.split(['.', ',', ':']).next(), Some(expected), "{headline}");
+}
+
+#[test]
+fn the_headline_the_table_and_the_marks_follow_the_verdict() {
+    let mut rows = [0; 3];
+    for text in samples() {
+        let (judgement, mut page) = (judged(&text, &[]), Page::default());
+        page.use_control("paste", &text);
+        page.go_to("tab=report");
+        assert_first_words(&html(&mut page), judgement.survives);
+        page.go_to("tab=today");
+        let overview = html(&mut page);
+        assert_first_words(&overview, judgement.survives);
+        let table = between(&overview, "<div class=\"matrix\">", "</table>").expect("a table");
+        let nodes = judgement.verdicts.iter().filter(|(part, _)| part.scope == Scope::Node);
+        for (node, survives) in nodes.filter_map(|(part, survives)| Some((part.nodes.first()?, *survives))) {
+            page.use_control("fail", &format!("node.{node}"));
+            assert_first_words(&html(&mut page), survives);
+            let Some(row) = between(table, &format!("value=\"node.{node}\""), "</tr>") else { continue };
+            let is_unclear = row.contains(">can't tell<");
+            match survives {
+                Some(true) => assert!(!is_unclear && !row.contains("unclear") && !row.contains("bad"), "{row}"),
+                None => assert!(is_unclear && !row.contains("verdict works"), "{row}"),
+                // The table leaves out the data that has stopped already.
+                Some(false) => assert!(row.contains("sum bad") || overview.contains("broken already"), "{row}"),
+            }
+            rows[survives.map_or(2, usize::from)] += 1;
+        }
+    }
+    assert!(rows.iter().all(|count| *count > 10), "{rows:?}");
+}
