@@ -14,7 +14,7 @@ const FURTHER_TRIAL = /\.n([2-9]|1\.n\d)[.\w]*$/;
 const NO_OUTPUT = /README|(survey|trials|superseded|steps)\.json$/;
 /** Each system, by what only its outputs have. The first that matches counts. */
 const SYSTEMS = Object.entries({
-  patroni: /patronictl|Cluster: /,
+  patroni: /patronictl|Lag in MB/,
   etcd: /etcdctl|IS LEADER/,
   sentinel: /sentinel/,
   cockroach: /replicas_leaseholders/,

@@ -132,7 +132,11 @@ fn only_a_cassandra_rack_that_is_safe_to_switch_off_gets_a_yes_and_steps() {
     assert_says(&today(&ring(2, &[]), Some("dc.0")), &["if its clients move", "3 in dc1 and 3 in dc2"], &[]);
     let mut kafka = topic("", &["1,2,3"]);
     kafka.set_racks([(0, "a"), (1, "b"), (2, "c")]);
-    assert_says(&today(&kafka, Some("rack.1")), &["<h1>Yes. Without rack b", "still work"], &["nodetool", "Can I switch off"]);
+    assert_says(
+        &today(&kafka, Some("rack.1")),
+        &["<h1>Yes. Without rack b", "still work"],
+        &["nodetool", "Can I switch off"],
+    );
 }
 
 #[test]

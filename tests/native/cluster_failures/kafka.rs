@@ -279,7 +279,11 @@ fn an_answer_that_depends_on_the_assumed_setting_says_so_in_its_headline() {
     assert_says(&today(&topic("min.insync.replicas=1", &replicas), None), &["survives"], &[unless]);
 
     let mut cluster = topic("", &["1,2,3"]);
-    assert_says(&today(&cluster, None), &["<h1>Yes", "also your only controllers"], &["any two brokers", "fail already"]);
+    assert_says(
+        &today(&cluster, None),
+        &["<h1>Yes", "also your only controllers"],
+        &["any two brokers", "fail already"],
+    );
     cluster.datasets[0].partitions[0].replicas[1..].iter_mut().for_each(|it| it.is_in_sync = false);
     assert_says(&today(&cluster, None), &["is 2, writes to the only partition fail already."], &[]);
 }

@@ -77,9 +77,21 @@ fn one_weak_keyspace_turns_a_yes_into_a_no() {
         (SIMPLE_ONE, "<h1>No, you can", "with replication factor 1."),
         (SIMPLE_THREE, "<h1>Can't tell: it may not be safe", "nodetool ring"),
         ("EverywhereStrategy'", "<h1>Can't tell: it may not be safe", "an unusual replication"),
-        ("NetworkTopologyStrategy', 'dc1': '3/1'", "<h1>Can't tell: it may not be safe", "an unusual replication"),
-        ("NetworkTopologyStrategy', 'dc1': '3', 'gone': '3'", "<h1>Can't tell: it may not be safe", "3 in gone"),
-        ("NetworkTopologyStrategy', 'DC1': '3'", "<h1>Can't tell: it may not be safe", "no data centre “DC1”"),
+        (
+            "NetworkTopologyStrategy', 'dc1': '3/1'",
+            "<h1>Can't tell: it may not be safe",
+            "an unusual replication",
+        ),
+        (
+            "NetworkTopologyStrategy', 'dc1': '3', 'gone': '3'",
+            "<h1>Can't tell: it may not be safe",
+            "3 in gone",
+        ),
+        (
+            "NetworkTopologyStrategy', 'DC1': '3'",
+            "<h1>Can't tell: it may not be safe",
+            "no data centre “DC1”",
+        ),
     ] {
         let keyspaces = [("logs", class), ("shop", THREE), ("users", THREE)];
         assert_says(&without_rack(&keyspaces), &[title, "<code>logs</code>", cause], &["Yes", "shop"]);
@@ -119,7 +131,11 @@ fn a_node_that_is_down_already_has_its_own_deadline_and_hides_nothing() {
         &["<h1>Yes", "from when it went down"],
         &["Be back within"],
     );
-    assert_says(&today(&cluster, None), &["<h1>Can't tell: losing another node may stop", "If you lose rack2,"], &[]);
+    assert_says(
+        &today(&cluster, None),
+        &["<h1>Can't tell: losing another node may stop", "If you lose rack2,"],
+        &[],
+    );
     assert_says(&report(&cluster), &["known to be harmless"], &["except maybe for logins"]);
     let typo = "NetworkTopologyStrategy', 'DC1': '3'";
     let cluster = cluster_in(&(one_down + &listing(&[("shop", THREE), ("old", typo)])));
@@ -200,7 +216,11 @@ fn a_keyspace_in_one_data_centre_stops_with_it() {
     }
     assert_says(&today(&cluster, Some("dc.6")), &["<h1>Yes"], &[]);
     let cluster = cluster_in(&(status(2) + &listing(&[("old", SIMPLE_THREE)])));
-    assert_says(&today(&cluster, Some("rack.1")), &["<h1>Can't tell: it may not be safe"], &["nodetool ring"]);
+    assert_says(
+        &today(&cluster, Some("rack.1")),
+        &["<h1>Can't tell: it may not be safe"],
+        &["nodetool ring"],
+    );
 }
 
 #[test]

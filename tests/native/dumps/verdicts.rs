@@ -1,6 +1,6 @@
 //! One verdict chooses the page's headline, its table and its marks, and the answer for scripts.
 
-use super::{dumps, states::judged};
+use super::{dump, dumps, states::judged};
 use quorate_cluster::own_cluster::{Scope, read::read};
 use quorate_figures::{picture::to_html, tool::Tool};
 use quorate_tool_cluster::cluster::Page;
@@ -49,13 +49,47 @@ fn the_headline_the_table_and_the_marks_follow_the_verdict() {
             let Some(row) = between(table, &format!("value=\"node.{node}\""), "</tr>") else { continue };
             let is_unclear = row.contains(">can't tell<");
             match survives {
-                Some(true) => assert!(!is_unclear && !row.contains("unclear") && !row.contains("bad"), "{row}"),
+                Some(true) => {
+                    assert!(!is_unclear && !row.contains("unclear") && !row.contains("bad"), "{row}")
+                }
                 None => assert!(is_unclear && !row.contains("verdict works"), "{row}"),
                 // The table leaves out the data that has stopped already.
-                Some(false) => assert!(row.contains("sum bad") || overview.contains("broken already"), "{row}"),
+                Some(false) => {
+                    assert!(row.contains("sum bad") || overview.contains("broken already"), "{row}")
+                }
             }
             rows[survives.map_or(2, usize::from)] += 1;
         }
     }
     assert!(rows.iter().all(|count| *count > 10), "{rows:?}");
+}
+
+#[test]
+fn on_the_page_a_second_paste_adds_to_its_own_system_and_replaces_another() {
+    let carts =
+        "keyspace_name | replication\ncarts | {'class': 'SimpleStrategy', 'replication_factor': '1'}\n";
+    let shop =
+        "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': '3'};\n";
+    let [status, redis, etcd, broken_etcd, no_quorum] = [
+        "cassandra/v1.2-three-racks.txt",
+        "redis/healthy.cluster-nodes.txt",
+        "lab/etcd/healthy.n1.txt",
+        "lab/etcd/no-space.n1.txt",
+        "lab/sentinel/no-quorum.n1.txt",
+    ]
+    .map(dump);
+    for (pastes, survives) in [
+        (&[status.as_str(), carts][..], None),
+        (&[&status, &format!("{carts}(1 rows)\n"), shop], Some(false)),
+        (&[&redis, "cluster-replica-no-failover yes\n"], None),
+        (&[&redis, &broken_etcd], Some(false)),
+        (&[&etcd, &no_quorum], Some(false)),
+    ] {
+        let mut page = Page::default();
+        for paste in pastes {
+            page.use_control("paste", paste);
+        }
+        page.go_to(if page.address().contains("members") { "step=members" } else { "tab=today" });
+        assert_first_words(&html(&mut page), survives);
+    }
 }

@@ -122,15 +122,18 @@ impl Group {
         }
     }
 
-    /// A server that fails takes its member of the store with it. That member may have another name, so the store must be able to spare any.
+    /// A server that fails takes its member of the store with it. If no names match, that may be any member.
     fn of_store(&self, store: &Group, off: &[usize]) -> Option<Fault> {
-        let names = off
-            .iter()
-            .filter_map(|at| self.members.get(*at))
-            .flat_map(|it| it.aliases.iter().chain([&it.name]));
-        let lost: Vec<usize> = names.filter_map(|name| store.named(&[name]).ok()).flatten().collect();
-        let is_fragile = !off.is_empty() && store.verdict() != Verdict::Yes;
-        (is_fragile || store.vitals(&lost).verdict() != Verdict::Yes).then_some(Fault::Store)
+        let on_same_server = |member: &Member| -> Vec<usize> {
+            let names = member.aliases.iter().chain([&member.name]);
+            names.filter_map(|name| store.named(&[name]).ok()).flatten().collect()
+        };
+        let lost: Vec<usize> =
+            off.iter().filter_map(|at| self.members.get(*at)).flat_map(on_same_server).collect();
+        let may_be_any =
+            !off.is_empty() && self.members.iter().all(|member| on_same_server(member).is_empty());
+        let verdict = if may_be_any { store.verdict() } else { store.vitals(&lost).verdict() };
+        (verdict != Verdict::Yes).then_some(Fault::Store)
     }
 
     pub fn running(&self) -> impl Iterator<Item = usize> {

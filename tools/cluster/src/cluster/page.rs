@@ -13,7 +13,7 @@ use crate::{
     },
 };
 use quorate_cluster::own_cluster::{
-    Cluster, ClusterState, Database,
+    Alarm, Cluster, ClusterState, Database,
     read::{Reading, Recognised, add_keyspaces, read, signs},
     saved,
 };
@@ -184,7 +184,10 @@ impl Page {
             let minimums: Vec<_> = cluster.datasets.iter().map(|it| it.min_in_sync).collect();
             Some((signs(text, &cluster), minimums))
         };
-        facts(&appended(&self.text, more)) != facts(&self.text)
+        let with_more = facts(&appended(&self.text, more));
+        let is_of_other_system =
+            with_more.as_ref().is_some_and(|(signs, _)| signs.alarm == Some(Alarm::OtherSystem));
+        !is_of_other_system && with_more != facts(&self.text)
     }
 
     /// Goes straight to the results, since they state their own assumptions. Stays on the questions if some lines couldn't be

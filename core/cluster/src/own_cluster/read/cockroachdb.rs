@@ -150,7 +150,9 @@ impl<'a> Reader<'a> for NodeStatus<'a> {
     fn finish(self: Box<Self>, flaws: &mut Flaws<'a>) -> Vec<Recognised> {
         let mut clusters =
             joined(self.outputs.into_iter().map(|draft| draft.finish(Format::CockroachNodes, flaws)));
-        clusters.iter_mut().for_each(|found| set_replaced_nodes_aside(&mut found.cluster));
+        for found in &mut clusters {
+            set_replaced_nodes_aside(&mut found.cluster);
+        }
         clusters
     }
 }

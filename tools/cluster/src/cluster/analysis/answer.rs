@@ -24,8 +24,9 @@ impl Analysis {
             ]);
         }
         let too_few = conditions::too_few_replicas(cluster, &self.rules);
-        let ranges =
-            Self::ranges_at_risk(&self.names(cluster)).filter(|report| headline.title != report.as_str());
+        let is_told =
+            |report: &str| headline.title.to_string().to_lowercase().ends_with(&report.to_lowercase());
+        let ranges = Self::ranges_at_risk(&self.names(cluster)).filter(|report| !is_told(report));
         let ranges = ranges.map(|report| report + ".").unwrap_or_default();
         let missing = self
             .client_data_centre(cluster)

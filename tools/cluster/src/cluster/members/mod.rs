@@ -32,6 +32,7 @@ impl Members {
         };
         let is_stranger = group(more).is_some_and(|new| match (&old.system, &new.system) {
             (System::Patroni(_), System::Etcd) => false,
+            (old, new) if discriminant(old) != discriminant(new) => true,
             _ => new.members.len() > 1 && !new.members.iter().any(shares_name) && old.members.len() > 2,
         });
         let is_same_system = discriminant(&both.group.system) == discriminant(&old.system);

@@ -22,8 +22,9 @@ pub(super) use redpanda::topics_with_one_replica;
 
 const MAX_MEMBERS: usize = 100;
 /// Next to a layout that is longer than this, we look for groups only if the text has one of [`MARKS`].
-const SEARCHED_BYTES: usize = 1 << 20;
-const MARKS: [&str; 6] = ["etcd", ":2379", "patroni", " Leader |", "Healthy:", "connected_slaves"];
+const SEARCHED_BYTES: usize = 1 << 16;
+const MARKS: [&str; 8] =
+    ["etcd", ":2379", "patroni", " Leader |", "Healthy:", "connected_slaves", "CurrentVoters", "node.role"];
 
 trait Reader<'a>: Default {
     /// Returns whether the line belongs to this format.

@@ -182,7 +182,7 @@ impl<'a> Reader<'a> for Lists<'a> {
             None if line == "bootstrap:" => self.is_in_draft = true,
             None => match line.split_once('=') {
                 Some((name, value)) if name.trim_ascii() == "synchronous_standby_names" => {
-                    self.standby_names = value
+                    self.standby_names = value;
                 }
                 _ => return false,
             },
