@@ -37,6 +37,7 @@ const samples = ["dumps/", "pastes/"]
   .filter((name) => /\.\w+$/.test(name) && !FURTHER_TRIAL.test(name) && !NO_OUTPUT.test(name))
   .map((name) => described(name, readFileSync(new URL(name, TESTS), "utf8")));
 const yeses = samples.filter(({ ok }) => ok);
+const textOf = (/** @type {string} */ file) => samples.find(({ name }) => name.endsWith(file)).text;
 
 /** One paste, as the page joins two. */
 const joined = (/** @type {string[]} */ ...texts) => texts.join("$ # the next paste\n");
@@ -132,6 +133,7 @@ test("a minimum for the brokers counts for each topic that doesn't show its own"
     `All configs for broker 1 are:\n${setting}`,
     `All configs for topic other are:\n${setting}`,
     "$ cat server.properties\nmin.insync.replicas = 9",
+    "Dynamic configs for topic other are:\nmin.insync.replicas=9",
     "$ env\nKAFKA_CFG_MIN_INSYNC_REPLICAS=9",
     "$ cat kafka.yaml\n  config:\n    min.insync.replicas: \"9\"",
     '{"min.insync.replicas": 9}',
@@ -165,6 +167,10 @@ test("the output of another system never clears a sign", () => {
   const all = sample(pairs, 41).map(({ weak, other }) =>
     ({ name: `${weak.name} with ${other.name}`, texts: inBothOrders(weak.text, other.text) }));
   assertNoYes(all, 100);
+});
+
+test("no sample is taken for two systems", () => {
+  assert.deepEqual(samples.filter(({ text }) => judgeCluster(text).headline.includes("another system")).map(({ name }) => name), []);
 });
 
 /** What each command shows. A later output of the same kind describes a later moment, and so replaces the earlier one. */
@@ -208,20 +214,20 @@ test("an output that says less, or that is older, clears nothing", () => {
     `{ _id: ${at}, name: 'db${at}:1', stateStr: '${state}', optimeDate: ISODate('2026-05-01T${at ? 10 : 11}:00:00Z') }`;
   const topic = "Topic: t PartitionCount: 1 Configs: min.insync.replicas=2\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\n";
   const rpk = "SUMMARY\nNAME a\nPARTITIONS 1\nPARTITION LEADER EPOCH REPLICAS\n0 1 4 [1 2 3] 0 15\n";
-  const pair = samples.find(({ name }) => name.endsWith("min-replicas-pair.n1.txt"));
   const texts = [
     joined(ranges + rows(",30,10,0,4"), `id,address,is_live\n${rows("")}`),
     joined(`{ set: 's', members: [${states.map(member)}] }\n`, states.map((state, at) => `db${at}:1 ${state}\n`).join("")),
     `${topic}$ kafka-broker-api-versions.sh\nb:1 (id: 2 rack: null) -> (\nc:1 (id: 3 rack: null) -> (\n`,
     joined(rpk, topic),
-    `1) "min-replicas-to-write"\n2) "0"\n${pair.text.replace(/^\$ .*config get[^$]*/m, "")}`,
+    joined(textOf("redis-cluster/healthy.txt").replace(" slave ", " slave,fail? "), textOf("redis-cluster/healthy.check.txt")),
+    `1) "min-replicas-to-write"\n2) "0"\n${textOf("min-replicas-pair.n1.txt").replace(/^\$ .*config get[^$]*/m, "")}`,
   ];
   assertNoYes(texts.map((text) => ({ name: text, texts: [text] })), texts.length);
 });
 
 test("a list or a file settles what the headline of a yes would leave as a condition", () => {
   const health = "Healthy: true\nController ID: 1\nAll nodes: [1 2 3]\nLeaderless partitions (0): []\n";
-  const sentinel = samples.find(({ name }) => name.endsWith("sentinel/healthy.n1.txt")).text.split(/^(?=\$ .*sentinel replicas)/m)[0];
+  const sentinel = textOf("sentinel/healthy.n1.txt").split(/^(?=\$ .*sentinel replicas)/m)[0];
   for (const [text, more] of [[health, "NAME  PARTITIONS  REPLICAS\ncarts  4  1\n"], [sentinel, "$ cat redis.conf\nreplica-priority 0\n"]]) {
     assert.match(judgeCluster(text).headline, /^Yes.*, unless /);
     assert.equal(judgeCluster(joined(text, more)).ok, null);

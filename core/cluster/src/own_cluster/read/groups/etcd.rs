@@ -242,13 +242,15 @@ impl<'a> Status<'a> {
     fn object(&mut self, endpoint: &'a str, value: &Value<'a>) -> bool {
         let number = |value: &Value, key| value.text_of(key).and_then(|text| text.parse::<u64>().ok());
         let is_learner = value.text_of("isLearner") == Some("true");
+        // Redis's `cluster shards` has an endpoint and a health too, such as `online`.
+        let health = value.text_of("health").filter(|health| matches!(*health, "true" | "false"));
         if value.get("peerURLs").is_some() {
             let client = value.items_of("clientURLs").first();
             let address = client.or(value.items_of("peerURLs").first()).map_or("", |url| url.text);
             value.items_of("clientURLs").iter().for_each(|url| self.add_owner(url.text, number(value, "ID")));
             let name = value.text_of("name").unwrap_or_default();
             self.list(Row { id: number(value, "ID"), name, is_learner, ..row(address, client.is_some()) });
-        } else if let Some((endpoint, health)) = value.text_of("endpoint").zip(value.text_of("health")) {
+        } else if let Some((endpoint, health)) = value.text_of("endpoint").zip(health) {
             remember(
                 &mut self.checked,
                 checked(endpoint, health == "true", value.text_of("error").unwrap_or_default()),

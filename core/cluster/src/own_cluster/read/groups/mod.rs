@@ -66,12 +66,19 @@ fn groups(text: &str, database: Option<Database>) -> Vec<Group> {
     }
     let replication =
         scan::<redis::Replication>(text).map(|group| redis::with_stated_priorities(group, text));
-    let is_read_already = |voters: &Group| match voters.system {
-        System::KafkaControllers => redpanda.is_some() || database == Some(Database::Kafka),
-        _ => database == Some(Database::Elasticsearch),
+    let has_redpanda = redpanda.is_some();
+    let mut all: Vec<Group> = [first, redpanda, replication].into_iter().flatten().collect();
+    let is_own_system = |voters: &Group| match (&voters.system, database) {
+        (System::KafkaControllers, _) => !has_redpanda && database != Some(Database::Kafka),
+        (_, Some(Database::Elasticsearch)) => false,
+        // Other outputs have a column `role` too, and `master` in it.
+        _ => {
+            database.is_none() && all.is_empty() || text.contains("_cat/nodes") || text.contains("node.role")
+        }
     };
-    let voters = voters(text, None).filter(|voters| !is_read_already(voters));
-    [first, redpanda, replication, voters].into_iter().flatten().collect()
+    let voters = voters(text, None).filter(is_own_system);
+    all.extend(voters);
+    all
 }
 
 /// The alarm that the groups in a text raise for a cluster with partitions. Its layout doesn't clear any of their faults.

@@ -35,6 +35,8 @@ impl<'a> Minimums<'a> {
     /// The first value in a line counts. Its synonyms may show that of the brokers too.
     pub(super) fn line(&mut self, line: &str) {
         if line.contains("nsync") || line.contains("NSYNC") {
+            // Any other line is not from `kafka-configs`, whichever topic that listed last.
+            self.topic = self.topic.filter(|_| line.contains("sensitive="));
             self.add(stated(line));
             let inherited = line.split_once("BROKER_CONFIG:").and_then(|(_, synonym)| stated(synonym));
             self.add_for_brokers(inherited);

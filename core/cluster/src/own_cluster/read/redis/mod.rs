@@ -95,7 +95,10 @@ impl<'a> Redis<'a> {
         if let Some(old) = known.filter(|old| old.is_same_node(&member)) {
             old.migrations.append(&mut member.migrations);
             let earlier = old.refuses_failover.map(|refuses| refuses && member.master.is_some());
-            member.refuses_failover = member.refuses_failover.or(earlier);
+            // Only `cluster nodes` shows all flags, so no other output proves that a node has recovered.
+            let is_unproven = !old.state.is_running() && member.state.is_running();
+            member.refuses_failover =
+                member.refuses_failover.or(earlier.filter(|refuses| *refuses || !is_unproven));
             *old = Member { migrations: core::mem::take(&mut old.migrations), output: old.output, ..member };
             return Ok(());
         }
