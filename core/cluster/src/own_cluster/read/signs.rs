@@ -2,8 +2,12 @@
 
 use super::{
     checks::{Disks, Links},
+    cockroachdb,
+    colours::Colours,
+    groups, keyspaces,
     outputs::{Piece, pieces},
-    replica_set::ReplicaSets,
+    replica_set::{self, ReplicaSets},
+    settings,
     words::{self, is_digits},
 };
 use crate::{
@@ -16,13 +20,16 @@ use crate::{
 };
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
-/// Each alarm has its system, the text that raises it, and the text that ends it, both without quotes and spaces.
-const ALARMS: [(Alarm, Database, &str, &str); 9] = [
+/// Each alarm has its system, the text that raises it, and the text that ends it, both without quotes and spaces. If the
+/// second text continues the first, any other continuation raises it.
+const ALARMS: [(Alarm, Database, &str, &str); 11] = [
     (Alarm::ClusterDown, Database::Redis, "cluster_state:fail", "cluster_state:ok"),
     (Alarm::ClusterDown, Database::Redis, "CLUSTERDOWN", "OK"),
     (Alarm::Disagreement, Database::Redis, "[ERR]Nodesdon", "[OK]Allnodesagree"),
     (Alarm::FailedCheck, Database::Redis, "[ERR]", "PerformingClusterCheck"),
     (Alarm::LinkDown, Database::Redis, "master_link_status:down", "master_link_status:up"),
+    (Alarm::Error, Database::Redis, "cluster_slots_ok:", "cluster_slots_ok:16384"),
+    (Alarm::RecoveryMode, Database::Kafka, "Nodesinrecoverymode:[", "Nodesinrecoverymode:[]"),
     (Alarm::Error, Database::Kafka, "LeaderId:-1", "LeaderId:"),
     (Alarm::Error, Database::Kafka, "Healthy:false", "Healthy:true"),
     (Alarm::Error, Database::Elasticsearch, "master_not_discovered_exception", "STARTED"),
@@ -39,20 +46,42 @@ const MAX_SILENCE_MS: i64 = 10_000;
 pub fn signs(text: &str, cluster: &Cluster) -> Signs {
     let text = intake::plain(&text[..text.floor_char_boundary(limit::PASTE_BYTES)]);
     let found = Found::in_text(&text, cluster.database);
-    let hides_flags = found.is_check && cluster.omission == Some(Omission::UnreachableNodes);
-    let raised = found.alarms.iter().map(|(at, _)| ALARMS[*at].0);
-    let alarm =
-        raised.chain(found.sets.alarm(cluster)).chain(found.disks.alarm()).chain(found.links.alarm()).min();
     let nodes = map_of(cluster.nodes.iter().map(|node| node.name.as_str()).zip(0..));
     let voters = found.voters_of(cluster);
     Signs {
-        alarm: alarm.or(hides_flags.then_some(Alarm::HiddenFlags)),
+        alarm: alarm(&text, cluster, &found),
         lagging_voters: found.lagging_voters.min(voters.len()),
         voters: voters.iter().map(|member| voter(cluster, &nodes, member)).collect(),
         has_settings: !voters.is_empty() && found.sets.has_settings(),
         checked: found.disks.coverage(cluster).max(found.links.coverage(cluster)),
         shares: super::cassandra::shares(&text, cluster).unwrap_or_default(),
     }
+}
+
+/// The most serious of all signs of damage, and of all that contradicts an assumption.
+fn alarm(text: &str, cluster: &Cluster, found: &Found) -> Option<Alarm> {
+    let is = |database| cluster.database == database;
+    let hides_flags = found.is_check && cluster.omission == Some(Omission::UnreachableNodes);
+    let listed = map_of(cluster.datasets.iter().map(|dataset| (dataset.name.as_str(), ())));
+    let topics = groups::topics_with_one_replica(if is(Database::Kafka) { text } else { "" });
+    let has_single_copy =
+        topics.chain(found.colours.without_replicas()).any(|name| !listed.contains_key(name));
+    let all = [
+        found.alarms.iter().map(|(at, _)| ALARMS[*at].0).min(),
+        found.sets.alarm(cluster),
+        found.disks.alarm(),
+        found.colours.alarm(cluster),
+        found.links.alarm(),
+        found.forbids_failover.then_some(Alarm::NoFailover),
+        settings::contradiction(text, cluster),
+        (is(Database::CockroachDb) && cockroachdb::leaders_show_few_copies(text)).then_some(Alarm::FewCopies),
+        (is(Database::Cassandra) && keyspaces::are_left_out(text, cluster)).then_some(Alarm::UnreadKeyspaces),
+        (is(Database::MongoDb) && replica_set::reports_lag(text)).then_some(Alarm::LaggingReplica),
+        has_single_copy.then_some(Alarm::SingleCopy),
+        groups::alarm(text, cluster.database),
+        hides_flags.then_some(Alarm::HiddenFlags),
+    ];
+    all.into_iter().flatten().min()
 }
 
 /// The voters of [`signs`], in the same order, with their names. Nodes without a vote follow as learners. Without a cluster, any list of voters in the text.
@@ -120,7 +149,9 @@ struct Found<'a> {
     is_check: bool,
     sets: ReplicaSets<'a>,
     disks: Disks<'a>,
+    colours: Colours<'a>,
     links: Links<'a>,
+    forbids_failover: bool,
     /// The position of the roles in `_cat/nodes`, and the number of its columns.
     role_column: Option<(usize, usize)>,
     voters: Vec<Member>,
@@ -139,7 +170,7 @@ struct Found<'a> {
 impl<'a> Found<'a> {
     fn in_text(text: &'a str, database: Database) -> Self {
         let (mut found, mut words) = (Found::default(), Vec::new());
-        let has_signs = database == Database::MongoDb || ALARMS.iter().any(|it| it.1 == database);
+        let has_signs = !matches!(database, Database::Cassandra | Database::CockroachDb);
         for piece in pieces(if has_signs { text } else { "" }) {
             match piece {
                 Piece::Document(document) => {
@@ -159,6 +190,9 @@ impl<'a> Found<'a> {
                 Piece::Line(line, _) => {
                     words.clear();
                     words::split(line, &mut words);
+                    if database == Database::Elasticsearch {
+                        found.colours.line(&words);
+                    }
                     found.line(&words, database);
                 }
             }
@@ -185,8 +219,10 @@ impl<'a> Found<'a> {
         let command = self.command;
         let is_repeated = |earlier: &str| earlier == command && earlier.as_ptr() != command.as_ptr();
         self.alarms.retain(|(at, by)| !is_repeated(by) || !line.contains(ALARMS[*at].3));
+        let raises =
+            |mark: &str, end: &str| line.contains(mark) && !(end.starts_with(mark) && line.contains(end));
         let raised =
-            ALARMS.iter().position(|(_, system, mark, _)| *system == database && line.contains(mark));
+            ALARMS.iter().position(|(_, system, mark, end)| *system == database && raises(mark, end));
         if self.alarms.len() < MAX_ALARMS {
             self.alarms.extend(raised.map(|at| (at, command)));
         }
@@ -194,7 +230,12 @@ impl<'a> Found<'a> {
 
     /// Reads a node of `_cat/nodes` as a row, a field that may be an alarm as a line, and the members of replica sets.
     fn object(&mut self, value: &Value<'a>, database: Database) {
-        if database == Database::MongoDb {
+        if database == Database::Elasticsearch {
+            self.colours.object(value);
+        }
+        if database == Database::Couchbase {
+            self.forbids_failover |= settings::forbids_failover(value);
+        } else if database == Database::MongoDb {
             self.sets.read(value);
         } else if database == Database::Elasticsearch && self.disks.object(value) {
             return;
@@ -266,11 +307,13 @@ impl<'a> Found<'a> {
             return;
         }
         // Without a header, the mark of the elected master shows which column has the roles.
-        let is_row = has_number || words.len() <= 4;
+        // Redis's `cluster nodes` has `master -` too.
+        let is_of_redis = words.iter().any(|word| matches!(*word, "connected" | "disconnected"));
+        let is_row = (has_number || words.len() <= 4) && !is_of_redis;
         let is_marked =
             |at: usize| is_row && words[at + 1..].iter().take(2).any(|word| matches!(*word, "*" | "-"));
         let is_shard = words.iter().any(|word| super::elasticsearch::STATES.contains(word));
-        self.is_in_list &= !is_shard;
+        self.is_in_list &= !is_shard && !is_of_redis;
         let mut columns = (0..words.len()).filter(|at| !is_shard && (self.is_in_list || is_marked(*at)));
         // A node's name may look like roles, so only one cell counts. Empty cells shift the others.
         let known = self.role_column.filter(|(_, width)| *width == words.len() && self.is_in_list);

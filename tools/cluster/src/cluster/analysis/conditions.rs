@@ -74,7 +74,7 @@ pub(in crate::cluster) fn unless_any(risks: &[&str]) -> String {
     if risks.is_empty() { String::new() } else { format!(", unless {}", either(risks)) }
 }
 
-/// A clause for a headline with good news, or nothing.
+/// A clause for a plan's headline with good news, or nothing.
 pub(in crate::cluster) fn unless(cluster: &Cluster) -> &'static str {
     match (cluster.database, cluster.omission) {
         // The output may list an arbiter like any other member. It votes, but can't acknowledge a write.
@@ -117,7 +117,7 @@ pub(in crate::cluster) const fn omission(cluster: &Cluster) -> &'static str {
             "Frozen shards need no replicas: another frozen node can recover them from their snapshot."
         }
         Some(Omission::EarlierStates) => {
-            "Your outputs disagree on which nodes are down, and we used the last one. If they are from the same moment, check the network."
+            "Your outputs disagree on which nodes are down, and we used the last list of nodes. If they are from the same moment, check the network."
         }
         Some(Omission::Lag) => {
             "This output doesn't show whether replicas lag (`rpk cluster health`). Without `min.insync.replicas`, we assume that a write needs a majority, as in Redpanda."
@@ -138,7 +138,7 @@ pub(in crate::cluster) const fn omission(cluster: &Cluster) -> &'static str {
     }
 }
 
-/// A clause for a headline with good news, if [`may_lose_voters`].
+/// A clause for a plan's headline with good news, if [`may_lose_voters`].
 pub(in crate::cluster) fn if_voters_remain(cluster: &Cluster, failed: usize) -> &'static str {
     match cluster.database {
         _ if !may_lose_voters(cluster, failed) => "",

@@ -11,13 +11,20 @@ use super::{
     words::is_command,
 };
 use crate::{
+    own_cluster::{Alarm, Database},
     util::{document::Value, intake, limit},
-    vitals::{Evidence, Fault, Group},
+    vitals::{Evidence, Fault, Group, System, Verdict},
 };
+use alloc::vec::Vec;
 
 pub(super) use redis::is_current as is_current_replica;
+pub(super) use redpanda::topics_with_one_replica;
 
 const MAX_MEMBERS: usize = 100;
+/// Next to a layout that is longer than this, we look for groups only if the text has one of [`MARKS`].
+const SEARCHED_BYTES: usize = 1 << 16;
+const MARKS: [&str; 8] =
+    ["etcd", ":2379", "patroni", " Leader |", "Healthy:", "connected_slaves", "CurrentVoters", "node.role"];
 
 trait Reader<'a>: Default {
     /// Returns whether the line belongs to this format.
@@ -36,13 +43,60 @@ trait Reader<'a>: Default {
 /// The members in a paste that has no cluster with partitions.
 pub fn group(text: &str) -> Option<Group> {
     let text = intake::plain(&text[..text.floor_char_boundary(limit::PASTE_BYTES)]);
-    let store = scan::<etcd::Status>(&text);
-    let Some(mut patroni) = scan::<patroni::Lists>(&text) else {
-        let others = || scan::<redpanda::Overview>(&text).or_else(|| scan::<redis::Replication>(&text));
-        return store.or_else(others).or_else(|| voters(&text, None));
+    let mut all = groups(&text, None).into_iter();
+    let mut first = all.next()?;
+    let is_other_weak = all.any(|other| other.verdict() != Verdict::Yes);
+    first.now.alarm = first.now.alarm.or_broken(is_other_weak.then_some(Fault::Alarm(Alarm::OtherSystem)));
+    Some(first)
+}
+
+/// One group for each system in the text. The voters of a cluster with partitions are left out if it is of this database.
+fn groups(text: &str, database: Option<Database>) -> Vec<Group> {
+    let store = scan::<etcd::Status>(text);
+    let first = match scan::<patroni::Lists>(text) {
+        Some(patroni) => Some(Group { store: store.map(Into::into), ..patroni }),
+        None => store,
     };
-    patroni.store = store.map(Into::into);
-    Some(patroni)
+    let mut redpanda = scan::<redpanda::Overview>(text);
+    // A layout of Kafka says where that replica is.
+    if let Some(Group { now, .. }) = redpanda.as_mut().filter(|_| database != Some(Database::Kafka)) {
+        now.copies = now
+            .copies
+            .or_broken(topics_with_one_replica(text).next().map(|_| Fault::Alarm(Alarm::SingleCopy)));
+    }
+    let replication =
+        scan::<redis::Replication>(text).map(|group| redis::with_stated_priorities(group, text));
+    let has_redpanda = redpanda.is_some();
+    let mut all: Vec<Group> = [first, redpanda, replication].into_iter().flatten().collect();
+    let is_own_system = |voters: &Group| match (&voters.system, database) {
+        (System::KafkaControllers, _) => !has_redpanda && database != Some(Database::Kafka),
+        (_, Some(Database::Elasticsearch)) => false,
+        // Other outputs have a column `role` too, and `master` in it.
+        _ => {
+            database.is_none() && all.is_empty() || text.contains("_cat/nodes") || text.contains("node.role")
+        }
+    };
+    let voters = voters(text, None).filter(is_own_system);
+    all.extend(voters);
+    all
+}
+
+/// The alarm that the groups in a text raise for a cluster with partitions. Its layout doesn't clear any of their faults.
+pub(super) fn alarm(text: &str, database: Database) -> Option<Alarm> {
+    if text.len() > SEARCHED_BYTES && !MARKS.iter().any(|mark| text.contains(mark)) {
+        return None;
+    }
+    let alarm = |group: &Group| match (&group.system, database) {
+        (System::Redpanda, Database::Kafka) => {
+            let mut faults = [group.now.alarm, group.now.leader, group.now.copies].into_iter();
+            let fault = faults.find_map(Evidence::fault)?;
+            Some(if let Fault::Alarm(alarm) = fault { alarm } else { Alarm::Error })
+        }
+        // Without Sentinel, this is the replication of a node of the cluster.
+        (System::Redis(sentinels), Database::Redis) if sentinels.has_quorum.is_none() => None,
+        _ => (group.verdict() != Verdict::Yes).then_some(Alarm::OtherSystem),
+    };
+    groups(text, Some(database)).iter().filter_map(alarm).min()
 }
 
 fn scan<'a, R: Reader<'a>>(text: &'a str) -> Option<Group> {

@@ -2,7 +2,7 @@
 
 use super::{MAX_MEMBERS, Reader};
 use crate::{
-    own_cluster::read::words::is_digits,
+    own_cluster::{Alarm, read::words::is_digits},
     util::{distinct, shortened},
     vitals::{Evidence, Fault, Group, HealthChecks, Member, Role, State, System, Unseen},
 };
@@ -40,13 +40,14 @@ impl<'a> Reader<'a> for Overview<'a> {
         let get = |key| self.fields.iter().find(|(it, _)| it.starts_with(key)).map(|it| it.1);
         let ids = |key| get(key).unwrap_or_default().split(' ').filter(|id| is_digits(id) && id.len() <= 10);
         let controller = get("Controller ID")?;
+        let is_listed = |key, id: &str| ids(key).any(|listed| listed == id);
+        // A broker in recovery mode loads no partitions, and refuses to produce and to fetch.
+        let serves = |id: &str| !is_listed("Nodes down", id) && !is_listed("Nodes in recovery", id);
+        let is_none_serving = get("All nodes").is_some() && !ids("All nodes").any(serves);
+        let recovery = if is_none_serving { Alarm::AllInRecovery } else { Alarm::RecoveryMode };
+        let recovery = ids("Nodes in recovery").next().map(|_| Fault::Alarm(recovery));
         let member = |id| {
-            let state =
-                match (ids("Nodes down").any(|it| it == id), ids("Nodes in recovery").any(|it| it == id)) {
-                    (true, _) => State::Down,
-                    (_, true) => State::Doubtful,
-                    _ => State::Current,
-                };
+            let state = if is_listed("Nodes down", id) { State::Down } else { State::Current };
             Member::new(id, if id == controller { Role::Leader } else { Role::Follower }, state)
         };
         let is_old = get("All nodes").is_none();
@@ -64,7 +65,9 @@ impl<'a> Reader<'a> for Overview<'a> {
                     .then_some(Fault::Gap)
                     .or(lacks_brokers.then_some(Fault::Lacks(Unseen::RedpandaBrokers))),
             ),
-            alarm: Evidence::Seen.or_broken((get("Healthy") != Some("true")).then_some(Fault::Error)),
+            alarm: Evidence::Seen
+                .or_broken(recovery)
+                .or_broken((get("Healthy") != Some("true")).then_some(Fault::Error)),
         };
         let others = ids("Controller").chain(ids("Nodes down")).chain(self.brokers.iter().copied());
         let all = distinct(ids("All nodes").chain(others.filter(|_| is_old)).map(|id| (id.len(), id)));
@@ -72,4 +75,18 @@ impl<'a> Reader<'a> for Overview<'a> {
         let message = shortened(get("Unhealthy reasons").unwrap_or("Healthy: false"));
         Some(Group { system: System::Redpanda, members, now, message, store: None })
     }
+}
+
+/// The names in the last `rpk topic list` that have one replica.
+pub(in crate::own_cluster::read) fn topics_with_one_replica(text: &str) -> impl Iterator<Item = &str> {
+    let is_header =
+        |rest: &&str| rest.split_ascii_whitespace().take(3).eq(["NAME", "PARTITIONS", "REPLICAS"]);
+    let start = text.rmatch_indices("NAME ").map(|(at, _)| &text[at..]).find(is_header);
+    let rows = start.unwrap_or_default().lines().skip(1).map_while(|line| {
+        match line.split_ascii_whitespace().take(4).collect::<Vec<_>>()[..] {
+            [name, partitions, replicas] if is_digits(partitions) => Some((name, replicas)),
+            _ => None,
+        }
+    });
+    rows.filter(|(_, replicas)| *replicas == "1").map(|(name, _)| name)
 }
