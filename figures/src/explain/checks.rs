@@ -32,7 +32,7 @@ pub fn checks(views: &[&View], scenario: &Scenario) -> Vec<Check> {
         |idle: &IdleLine| Check { sentence: idle_line(scenario, idle).into(), expected: None, is_met: None };
     expectations
         .chain(review.idle_events.iter().filter(is_news).map(of_event))
-        .chain(review.idle_lines.iter().map(of_line))
+        .chain(review.idle_lines.iter().filter(|idle| idle.may_change_answers()).map(of_line))
         .collect()
 }
 

@@ -71,7 +71,6 @@ fn a_line_that_hits_nobody_gets_a_warning_and_blocks_a_yes() {
         (traffic, "at 30 s n1 comes back"),
         (traffic, "at 1 s n1 crashes / at 2 s n1 crashes"),
         (traffic, "at 1 s n1 leaves / at 2 s n1 leaves"),
-        (traffic, "at 10 s diva is cached"),
         (&payment, "at 1 s Raj refuses"),
         (&payment, "at 1 s West crashes"),
         (&payment, "transaction: steps / replicated coordinator: on"),
@@ -85,6 +84,14 @@ fn a_line_that_hits_nobody_gets_a_warning_and_blocks_a_yes() {
             "{idle}\n{answer:?}"
         );
     }
+}
+
+#[test]
+fn a_cache_that_comes_too_late_gets_a_warning_and_leaves_the_answer() {
+    let answer = Answer::of(
+        "nodes: 4 / diva gets 2000 reads/s for 5 s / at 10 s diva is cached / expect no overloaded node",
+    );
+    assert!(answer.warnings.len() == 1 && answer.checks[0].starts_with("Not met"), "{answer:?}");
 }
 
 #[test]

@@ -71,7 +71,7 @@ pub fn review<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario: &Sc
         };
         let event = review.idle_events.iter().find(|it| may_change(it) && is_meant(it.setup));
         let setting = unused.iter().find(|it| it.setup.is_none_or(is_meant));
-        let line = review.idle_lines.iter().find(|idle| is_meant(idle.setup));
+        let line = review.idle_lines.iter().find(|idle| idle.may_change_answers() && is_meant(idle.setup));
         let doubt = (event.cloned().map(Doubt::IdleEvent))
             .or(line.cloned().map(Doubt::IdleLine))
             .or(setting.cloned().map(Doubt::UnusedSetting))

@@ -22,6 +22,13 @@ pub struct IdleLine {
     pub reason: &'static str,
 }
 
+impl IdleLine {
+    /// False for a cache or a salt that comes too late. Like a repair of nothing, it leaves the run as its author meant it.
+    pub fn may_change_answers(&self) -> bool {
+        !matches!(&self.line, SuspectKind::Plot(_, line) if relieved_keys(&line.action).is_some())
+    }
+}
+
 /// The idle events of the script, each with its index.
 pub fn idle_in_plot(setup: &Scenario) -> Vec<(usize, Idle)> {
     let state = |node: &Node| {
