@@ -102,7 +102,8 @@ function runOne(quorate, reading, source) {
     ...reworded.map(({ line, text }) => `Line ${line}: Read as: ${text.replaceAll("\n", "; ")}`),
     ...section("Setups", setups.map(({ title, results }) => [title, ...results].join(" · "))),
     ...section("Story", steps(story)),
-    ...section("Why", [...sentences([...causes, ...changes]), more].filter(Boolean)),
+    ...section("Why", sentences([...causes, ...changes])),
+    ...section("Also", more ? [more] : []),
     ...section("What if", noCure ? [noCure] : sentences(whatIfs)),
     ...section("Expectations", sentences(expectations)),
   ];

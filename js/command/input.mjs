@@ -40,7 +40,8 @@ export const scenariosIn = async (quorate, source) => scenariosOf(quorate, isLin
  * @param {Remark} remark
  */
 function describe(source, kind, { line, column, message, allowed, suggestion }) {
-  const limit = (kind === "error" || !suggestion) && allowed && !message.includes(allowed) ? ` Allowed: ${allowed}.` : "";
+  // A warning says what is allowed only if that comes with an example.
+  const limit = (kind === "error" || (!suggestion && allowed?.includes("“"))) && allowed && !message.includes(allowed) ? ` Allowed: ${allowed}.` : "";
   return `${isLink(source) ? "" : `${source}:${line}:${column}: ${kind}: `}${message}${limit}${suggestion ? ` Try: ${suggestion}` : ""}`;
 }
 

@@ -70,7 +70,9 @@ impl Words<'_> {
                 let otherwise =
                     instead.map(|other| format!(" Without that, {} instead.", self.happens(other)));
                 match claim.fate {
-                    Fate::Gone if is_second => format!("{clause}. Without that, it wouldn’t happen either."),
+                    Fate::Gone if is_second => {
+                        format!("It only happens together with {}.", self.suspect(suspect))
+                    }
                     fate => format!(
                         "{clause}, so {}.{}",
                         self.follows(&claim.fact, fate),

@@ -66,7 +66,9 @@ impl Words<'_> {
             Verb::SlowLink(one, other, 0) => between("repaired link", one, other),
             Verb::SlowLink(one, other, _) => between("slow link", one, other),
             Verb::Promote(_, id) => own(id, "promotion"),
-            Verb::Cut(one, other, _) => between("cut", one, other),
+            Verb::Cut(one, other, _) => {
+                between(if one.len() + other.len() > 2 { "failed links" } else { "failed link" }, one, other)
+            }
             Verb::Split(_) => "the network split".into(),
             Verb::Heal(_) => "the repair of the network".into(),
             Verb::Loss(one, other, _) => between("message loss", one, other),

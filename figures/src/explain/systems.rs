@@ -53,7 +53,9 @@ fn way_back(scenario: &Scenario, setup: usize, footing: &Footing) -> Option<What
     };
     let changes = settings.iter().flat_map(|(key, value)| setting_edits(scenario, setup, key, value));
     let edits = changes.chain(events.iter().rev().map(|at| Edit::RemoveLine(*at))).collect();
-    offered(scenario, label, edits, "We can’t show the real system with that.")
+    let result =
+        format!("The run then shows {} itself, and not a textbook model.", footing.system.system_name());
+    offered(scenario, label, edits, &result)
 }
 
 fn filling(scenario: &Scenario) -> Option<WhatIf> {

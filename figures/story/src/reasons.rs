@@ -21,10 +21,12 @@ pub(crate) fn clause(names: Names<'_>, Ruling { actor, decision, reason, .. }: R
             format!("{it} had answered, but the answer got lost")
         }
         Reason::Latency(_) => format!("{it} had answered, but the answer came too late"),
-        Reason::Cut | Reason::Dropped => format!("It could not reach {it}"),
-        Reason::Down => format!("It went to {it}, which was down"),
-        Reason::Paused => format!("It went to {it}, which was paused"),
-        Reason::Slow(ns) => format!("It went to {it}, which took {} longer for each message", span(ns)),
+        Reason::Cut | Reason::Dropped => format!("the request could not reach {it}"),
+        Reason::Down => format!("the request went to {it}, which was down"),
+        Reason::Paused => format!("the request went to {it}, which was paused"),
+        Reason::Slow(ns) => {
+            format!("the request went to {it}, which took {} longer for each message", span(ns))
+        }
         Reason::Timeout(ns) => {
             format!("the client’s timeout of {} ran out before any node had decided", span(ns))
         }

@@ -2,7 +2,9 @@
 
 use crate::names::{Names, actor};
 use quorate_kit::text::{short_instant, span};
-use quorate_model::trace::{ActorAt, Arrival, Loss, MessageAt, OpAt, OpKind, Outcome, journal::Reason};
+use quorate_model::trace::{
+    ActorAt, Arrival, Loss, MessageAt, OpAt, OpKind, Outcome, StorageKind, journal::Reason,
+};
 use quorate_story::{Beat, BeatKind, Story};
 
 /// The time, unless it reads the same as that of the row.
@@ -36,10 +38,32 @@ pub(crate) fn request(names: Names<'_>, beat: &Beat, at: OpAt) -> String {
     let end_ns = op.end_ns.filter(|_| op.outcome != Outcome::Unknown);
     match (own_time(beat, op.start_ns), end_ns.and_then(|ns| Some((ns, own_time(beat, ns)?)))) {
         (None, None) => format!("{asks} and {outcome}"),
-        (None, Some((end_ns, _))) => format!("{asks} and {outcome} after {}", span(end_ns - op.start_ns)),
+        (None, Some((end_ns, _))) => {
+            format!("{asks} and {outcome} after {}{}", span(end_ns - op.start_ns), detour(names, at))
+        }
         (Some(start), None) if op.outcome == Outcome::Unknown => format!("{asks} at {start}, and {outcome}"),
         (Some(start), None) => format!("{asks} at {start}, and now {outcome}"),
         (Some(start), Some((_, end))) => format!("{asks} at {start}, and {outcome} at {end}"),
+    }
+}
+
+/// Explains a slow success: its client has first tried a node that didn't run. Usually empty.
+fn detour(names: Names<'_>, at: OpAt) -> String {
+    let (trace, spans) = (names.0.trace(), names.0.evidence().spans);
+    let op = trace.operation(at);
+    let mut tries =
+        trace.messages.iter().filter(|message| (message.from, message.op) == (op.client, Some(at)));
+    let Some(first) = tries.next().filter(|_| op.outcome == Outcome::Ok && trace.keeps == StorageKind::Log)
+    else {
+        return String::new();
+    };
+    let was_silent =
+        spans.off.at(first.to, first.sent_ns).is_some() || spans.pauses.at(first.to, first.sent_ns).is_some();
+    let has_moved_on = tries.any(|later| later.to != first.to && later.sent_ns > first.sent_ns);
+    if was_silent && has_moved_on {
+        format!(", having tried {} first", names.actor(first.to))
+    } else {
+        String::new()
     }
 }
 

@@ -213,12 +213,11 @@ fn copies(names: Names<'_>, beat: &Beat) -> String {
     if reached.len() == 1
         && matches!(beat.messages[..], [only] if story.trace().message(only).topic == Topic::Forward)
     {
-        return format!(
-            "{} passes {} on to {}",
-            names.actor(*from),
-            names.attempt(*write, *attempt),
-            names.nodes(reached)
-        );
+        let leader = story.evidence().leader(story.trace().operation(*write).partition, beat.at_ns);
+        let role =
+            leader.filter(|(leader, _)| *leader == reached[0]).map(|_| format!("the {}, ", names.leader()));
+        let (from, write) = (names.actor(*from), names.attempt(*write, *attempt));
+        return format!("{from} passes {write} on to {}{}", role.unwrap_or_default(), names.nodes(reached));
     }
     let write = opening(names.attempt(*write, *attempt));
     let [reaches, misses] = if *is_delayed { ["is stored on", "can’t reach"] } else { ["reaches", "not"] };

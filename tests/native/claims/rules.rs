@@ -243,7 +243,10 @@ fn rows(text: &str) -> String {
 #[test]
 fn rows_tell_a_forwarded_write_a_lease_that_ends_and_a_node_that_is_down() {
     let cases = [
-        ("replication: zab / first leader: n3 / at 2 s Ann writes x = 1 via n1", "n1 passes x=1 on to n3."),
+        (
+            "replication: zab / first leader: n3 / at 2 s Ann writes x = 1 via n1",
+            "n1 passes x=1 on to the leader, n3.",
+        ),
         (
             "system: postgresql / at 5 s the link between n1 and etcd fails",
             "n1 stops taking writes. n1 couldn’t renew its lease",

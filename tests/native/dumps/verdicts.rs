@@ -8,8 +8,8 @@ use std::{fs, path::Path};
 
 /// The dumps and the pastes that have one cluster with partitions.
 fn samples() -> Vec<String> {
-    let pastes = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("pastes")).unwrap();
-    let pastes = pastes.map(|entry| fs::read_to_string(entry.unwrap().path()).unwrap());
+    let pastes = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("pastes")).expect("the folder");
+    let pastes = pastes.map(|entry| fs::read_to_string(entry.expect("a file").path()).expect("its text"));
     let all = dumps().into_iter().map(|(_, text)| text).chain(pastes);
     all.filter(|text| read(text).clusters.len() == 1).collect()
 }
@@ -50,12 +50,12 @@ fn the_headline_the_table_and_the_marks_follow_the_verdict() {
             let is_unclear = row.contains(">can't tell<");
             match survives {
                 Some(true) => {
-                    assert!(!is_unclear && !row.contains("unclear") && !row.contains("bad"), "{row}")
+                    assert!(!is_unclear && !row.contains("unclear") && !row.contains("bad"), "{row}");
                 }
                 None => assert!(is_unclear && !row.contains("verdict works"), "{row}"),
                 // The table leaves out the data that has stopped already.
                 Some(false) => {
-                    assert!(row.contains("sum bad") || overview.contains("broken already"), "{row}")
+                    assert!(row.contains("sum bad") || overview.contains("broken already"), "{row}");
                 }
             }
             rows[survives.map_or(2, usize::from)] += 1;

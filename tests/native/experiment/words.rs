@@ -330,7 +330,7 @@ fn leader_commands_do_nothing_in_leaderless_replication() {
     };
     let whys = idle("repl=leaderless");
     assert_eq!(whys.iter().map(|(at, _)| *at).collect::<Vec<_>>(), [1, 2, 3, 4, 5]);
-    assert_eq!(whys[0].1, "needs a leader: use put instead");
+    assert_eq!(whys[0].1, "needs a leader: without one, a client can only read a value and write a new one");
     assert_eq!(idle("repl=leader"), []);
 }
 

@@ -26,6 +26,8 @@ fn a_test_that_is_still_under_way_is_neither_met_nor_missed() {
         "Can’t tell",
         "before the payment does",
     );
+    let title = Answer::of(&format!("transaction: saga / {PAYMENT} / {cut_short}")).title;
+    assert_eq!(title, "Mia paid 120, but Raj hasn’t got it yet.");
     let paused =
         "nodes: 2 / all keys get 100 reads/s / at 10 s n1 pauses for 5 s / run for: 10.1 s / timeout: 10 s";
     assert_check(&format!("{paused} / expect no failed request"), "Can’t tell", "piling up");
@@ -121,6 +123,11 @@ fn the_headline_blames_the_line_that_matters_most_and_a_second_run_agrees() {
             "nodes: 3 / copies: 2 / all keys get 600 writes/s / at 10 s n1 crashes / at 40 s n2 crashes",
             "200 requests/s failed while n1 and n2 were down",
             "Why: Partly because of n2’s crash",
+        ),
+        (
+            "nodes: 3 / all keys get 600 reads/s / at 10 s n1 crashes for 1 s / at 30 s n2 crashes",
+            "200 requests/s failed while n2 was down",
+            "Why: Because of n2’s crash at 30 s, 12,200 requests fail, not 200",
         ),
         (
             "nodes: 4 / all keys get 3900 reads/s / at 10 s diva gets 60 reads/s",

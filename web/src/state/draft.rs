@@ -101,7 +101,7 @@ impl Draft {
             }
         };
         let (reading, reworded) = read(&text);
-        Draft { reading, reworded, text, good, example }
+        Draft { text, reading, reworded, good, example }
     }
 
     /// The action for a text that the reader has made of this one.

@@ -169,8 +169,11 @@ fn answer(expect: &Expect, seen: Option<&Observation>, named: Option<usize>) -> 
         format!("{start}, {clause}.")
     };
     match (&seen.measures, expect) {
-        (Some(measures), Expect::Result(Expectation { happens: is_expected, .. }))
-        | (Some(measures), Expect::Number(Threshold { is_reached: is_expected, .. })) => {
+        (
+            Some(measures),
+            Expect::Result(Expectation { happens: is_expected, .. })
+            | Expect::Number(Threshold { is_reached: is_expected, .. }),
+        ) => {
             let (verdict, clause) = measures.judge(expect);
             verdict.answer(*is_expected, None, || sentence(clause))
         }

@@ -37,7 +37,8 @@ pub use expect::{Review, cut_short, judging_panes, review, review_runs};
 pub use fact::{Fact, FactKind, Request, Step, StepKind, Subject};
 pub use luck::{BadLuck, Chance, bad_luck};
 pub use observe::{
-    HOT_SPOTS, MOVING, Observation, Observer, PAYMENTS, RACKS, Record, plot_observer, requests,
+    HOT_SPOTS, MOVING, Observation, Observer, PAYMENTS, RACKS, Record, is_payment_cut_short, plot_observer,
+    requests,
 };
 pub use outdated::hidden_harm;
 pub use suspect::{Suspect, SuspectKind};

@@ -19,7 +19,7 @@ use quorate_model::{
         self, Property, Worth,
         cure::{Bench, Search},
     },
-    trace::{Actor, Trace},
+    trace::{Actor, ActorAt, Trace},
     util::{OrderBy, distinct},
 };
 
@@ -406,18 +406,27 @@ fn is_cured(fact: &Fact, here: &Observation, there: &Observation) -> bool {
     let has = |seen: &Observation, kind| seen.facts.iter().any(|it| it.kind == kind);
     let stops_failover =
         fact.kind != FactKind::Failover && has(here, FactKind::Failover) && !has(there, FactKind::Failover);
-    !has(there, fact.kind) && !stops_failover && !moves_copies(here, there) && is_harmless(here, there)
+    // Replicas that still wait for each other's changes haven't come to agree. Nor have they if one merely has no copy any more.
+    let is_open = fact.kind == FactKind::Broken(Guarantee::Converged)
+        && (there.test(fact.kind).missing.is_some() || holders(here) != holders(there));
+    !has(there, fact.kind)
+        && !is_open
+        && !stops_failover
+        && !moves_copies(here, there)
+        && is_harmless(here, there)
 }
 
 /// True if a key has as many copies as before, but on other nodes. Those are only lucky not to fail.
 fn moves_copies(here: &Observation, there: &Observation) -> bool {
-    let holders = |seen: &Observation| {
-        let Some(trace) = &seen.trace else { return Vec::new() };
-        let of_partition = |partition| trace.replicas.iter().find(|(own, _)| *own == partition);
-        let placed = trace.operations.iter().filter_map(|op| of_partition(op.partition));
-        placed.map(|(_, nodes)| distinct(nodes.iter().copied())).collect()
-    };
     holders(here).iter().zip(&holders(there)).any(|(now, then)| now.len() == then.len() && now != then)
+}
+
+/// The replicas of each request's key.
+fn holders(seen: &Observation) -> Vec<Vec<ActorAt>> {
+    let Some(trace) = &seen.trace else { return Vec::new() };
+    let of_partition = |partition| trace.replicas.iter().find(|(own, _)| *own == partition);
+    let placed = trace.operations.iter().filter_map(|op| of_partition(op.partition));
+    placed.map(|(_, nodes)| distinct(nodes.iter().copied())).collect()
 }
 
 /// True if a run has no kind of trouble that the first lacks, and none can hide in it.

@@ -92,6 +92,10 @@ async fn causes(
             }
         }
         left.retain(|it| !claims.iter().any(|claim| claim.fate == Fate::Gone && claim.suspects.contains(it)));
+        // The facts of a plot are amounts. A line that makes most of one is its cause, although another makes the rest.
+        if inquiry.scenario.plot_pane().is_some() && !claims.is_empty() {
+            break;
+        }
         // Larger sets are only worth trying if removing all the rest helps.
         let rest = if left.len() > size { inquiry.without(here, &left).await? } else { None };
         if rest.is_none_or(|there| Fate::of(fact, &there.seen) != Fate::Gone) {

@@ -142,8 +142,10 @@ impl Verb {
     /// Advice for the user if this verb is used in a leaderless cluster. `None` if the verb doesn't need a leader.
     const fn needs_leader(&self) -> Option<&'static str> {
         Some(match self {
-            Verb::Cas(..) | Verb::Increment(..) => "use put instead",
-            Verb::Insert(..) => "use put with a key instead",
+            Verb::Cas(..) | Verb::Increment(..) => {
+                "without one, a client can only read a value and write a new one"
+            }
+            Verb::Insert(..) => "without one, nobody hands out ids, so write a key of your own",
             Verb::Transfer(..) => "there is nobody who could hand over",
             Verb::Promote(..) => "every replica takes writes already",
             Verb::Upgrade(_) => "without one, there is no log to read",

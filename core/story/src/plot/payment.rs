@@ -2,6 +2,7 @@
 
 use super::{Cure, first_cure, setting};
 use alloc::{vec, vec::Vec};
+use quorate_causes::causes::is_payment_cut_short;
 use quorate_model::{
     scenario::Scenario,
     transactions::{
@@ -183,6 +184,11 @@ impl Story {
             }
             _ => false,
         })
+    }
+
+    /// True if a longer run would have other balances.
+    pub fn is_cut_short(&self) -> bool {
+        is_payment_cut_short(&self.scenario, &self.run)
     }
 
     /// The moments of crashes that never came.

@@ -178,9 +178,7 @@ impl Story {
         let of_node = |stretch: usize, trouble, node: Option<usize>| {
             Some(Fact { stretch, node: node?, trouble, remedy: None })
         };
-        let most_stranded = stretches.iter().map(|stretch| stretch.stranded).fold(0.0, f64::max);
-        let outage =
-            stretches.iter().position(|stretch| stretch.stranded > 0.0 && stretch.stranded >= most_stranded);
+        let outage = self.worst_outage();
         let is_stalled = |node: &NodeLoad| node.is_paused && node.requests > 0.0;
         let pause = stretches.iter().position(|stretch| stretch.nodes.iter().any(is_stalled));
         (outage.and_then(|stretch| of_node(stretch, Trouble::Outage, self.missed_nodes(stretch).pop())))
@@ -190,6 +188,18 @@ impl Story {
                 })
             })
             .unwrap_or_else(|| of_busiest(run.peak_from(0).unwrap_or(0), None))
+    }
+
+    /// The first stretch of the outage in which the most requests find no node.
+    fn worst_outage(&self) -> Option<usize> {
+        let stranded: Vec<_> = (0..self.run.stretches.len()).map(|at| (at, self.missed_nodes(at))).collect();
+        let failures = |outage: &[(usize, Vec<usize>)]| {
+            let stretches = outage.iter().map(|(at, _)| &self.run.stretches[*at]);
+            stretches.map(|stretch| stretch.stranded * (stretch.to_ns - stretch.from_ns) as f64).sum::<f64>()
+        };
+        let outages = stranded.chunk_by(|one, next| one.1 == next.1).rev();
+        let worst = outages.max_by(|one, other| failures(one).total_cmp(&failures(other)))?;
+        worst.iter().map(|(at, _)| *at).find(|at| self.run.stretches[*at].stranded > 0.0)
     }
 
     /// The part of a line of the plot in the worst overload, which is in the stretch `worst`.

@@ -36,6 +36,9 @@ fn copies(names: Names<'_>, write: OpAt) -> Option<String> {
     let nodes = match holders.len() {
         0 => return None,
         count @ 3.. if count == story.nodes().count() => format!("all {count} nodes"),
+        count @ 2.. if count == names.replicas() && count < story.nodes().count() => {
+            format!("all its {count} replicas")
+        }
         _ => names.nodes(&holders),
     };
     Some(format!("The last acknowledged write, {}, ended up on {nodes}.", names.request(write)))

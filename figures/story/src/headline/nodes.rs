@@ -132,6 +132,9 @@ pub(super) fn no_leader(names: Names<'_>) -> Words {
     });
     let second = match story.scenario.modes()[0].leader.detect {
         _ if running.count() == 0 => "No replica was running at the end.".into(),
+        _ if vacancy.is_some_and(|ruling| matches!(ruling.reason, Reason::Voters(_))) && off.is_some() => {
+            sentences(["No running node could win an election.".into(), ruled(story, vacancy)])
+        }
         _ if vacancy.is_some() => ruled(story, vacancy),
         Detector::None => with(story, Some(Rule::Detection), "nobody replaces it".into()),
         Detector::Timeout(ns) if gap_ns < ns && off.is_some() => {
@@ -177,20 +180,28 @@ pub(super) fn failover(names: Names<'_>, node: ActorAt) -> Words {
     let resignation = story.resignation(story.partition, at_ns);
     let resignation = resignation.filter(|it| !matches!(it.reason, Reason::NewerEpoch | Reason::Handover));
     let rule = resignation.or_else(|| story.suspicion(old.actor, at_ns).filter(|_| old.actor != node));
+    let stopped_ns = spans.off.at(old.actor, old.to_ns.min(at_ns)).map(|off| off.from_ns);
+    let reason = match rule.map(|ruling| ruling.reason) {
+        // The headline's time would seem too short for that wait.
+        Some(Reason::Silence(ns)) if stopped_ns.is_some_and(|stopped_ns| at_ns - stopped_ns < ns) => {
+            let clause = format!(
+                "{name} was declared dead {} after its last heartbeat, which came before it went down",
+                span(ns)
+            );
+            with(story, rule.and_then(|ruling| Rule::of_ruling(story, ruling)), clause)
+        }
+        None if old.actor == node && stopped_ns.is_some() => {
+            format!("It was back before any {} had taken over.", trace.words.follower)
+        }
+        _ => ruled(story, rule),
+    };
     let delay = story.delay(at_ns).map(|it| format!("At first, {}.", reasons::clause(names, it)));
     let promotion = story.scenario.experiment().script_lines().iter().rfind(|line| {
         matches!(line.verb, Verb::Promote(_, id) if trace.actor(node) == Actor::Node(id))
             && (old.to_ns..=at_ns).contains(&line.at_ns)
     });
     let promoted = promotion.map(|line| format!("An operator promoted it at {}.", instant(line.at_ns)));
-    (
-        title,
-        sentences([
-            promoted.or(delay).unwrap_or_else(|| ruled(story, rule)),
-            nothing_lost(story),
-            more.unwrap_or_default(),
-        ]),
-    )
+    (title, sentences([promoted.or(delay).unwrap_or(reason), nothing_lost(story), more.unwrap_or_default()]))
 }
 
 /// The time at which a leader lost its lease. `None` if it has accepted a write since.

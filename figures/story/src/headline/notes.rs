@@ -67,7 +67,6 @@ fn left_out(story: &Story, omission: Omission) -> Note {
         () if story.scenario.expected().iter().any(|expected| omission.can_overturn(expected)) => {
             Weight::Crucial
         }
-        () if omission.can_overturn_anything() => Weight::Plain,
         () => Weight::Aside,
     };
     (omission.to_string().into(), weight)
@@ -86,7 +85,19 @@ fn despite(story: &Story) -> Option<String> {
         .all()
         .iter()
         .map(|pause| (pause.from_ns, format!("{} paused", names.actor(pause.actor))));
-    let links = trace.splits.iter().map(|split| (split.from_ns, String::from("a link failed")));
+    let links = story
+        .script
+        .iter()
+        .filter(|line| trace.splits.iter().any(|split| split.from_ns == line.at_ns))
+        .filter_map(|line| {
+            let fault = match &line.verb {
+                Verb::Split(_) => "the network split",
+                Verb::Cut(one, other, _) if one.len() + other.len() > 2 => "several links failed",
+                Verb::Cut(..) => "a link failed",
+                _ => return None,
+            };
+            Some((line.at_ns, String::from(fault)))
+        });
     let slowed = story.script.iter().filter_map(|line| match line.verb {
         Verb::Slow(node, 1..) => {
             Some((line.at_ns, format!("{} became slower", story.scenario.now().name(node))))

@@ -4,7 +4,7 @@ use super::{Words, loss, nodes, ruled, sentences, with};
 use crate::{Stories, names::Names, rule::Rule};
 use quorate_kit::text::{several, short_instant, span};
 use quorate_model::{
-    protocol::leader_follower::{Stage, Store},
+    protocol::leader_follower::{Stage, Store, Waits},
     trace::{
         ActorAt, EventKind, OpAt, OpKind, Outcome, StorageKind, Trace,
         journal::{Decision, Reason, Tally},
@@ -94,6 +94,12 @@ pub(super) fn obstacle(names: Names<'_>, at: OpAt) -> String {
         return format!("{} took the write, but {verb} before it said “ok”.", names.actor(off.actor));
     }
     match failure.map(|it| (it.decision, it.reason)) {
+        // The cluster has a leader, so an election that some node has lost says nothing about this request.
+        Some((Decision::Misses(_), Reason::Cut | Reason::Dropped))
+            if story.is_led(op.start_ns) && story.is_led(end_ns) =>
+        {
+            ruled(story, failure)
+        }
         Some((Decision::Misses(_), _) | (_, Reason::NotLeader(_) | Reason::Forwarded(_))) => {
             let vacancy = story.vacancy(op.partition, end_ns).filter(|_| story.played().has_one_leader());
             let resignation =
@@ -126,6 +132,15 @@ pub(super) fn mean_ns(trace: &Trace, of_writes: bool) -> Option<u64> {
     times.iter().sum::<u64>().checked_div(times.len() as u64)
 }
 
+/// The slowest write and its time, if an average would hide it.
+fn outlier(trace: &Trace) -> Option<(OpAt, u64)> {
+    const MUCH_SLOWER: u64 = 100;
+    let writes = (0..).map(OpAt).zip(&trace.operations).filter(|(_, op)| op.kind.is_write());
+    let times = writes.filter_map(|(at, op)| Some((at, op.done_ns()? - op.start_ns)));
+    let fastest_ns = times.clone().map(|(_, ns)| ns).min().filter(|ns| *ns > 0)?;
+    times.max_by_key(|(_, ns)| *ns).filter(|(_, ns)| *ns >= MUCH_SLOWER * fastest_ns)
+}
+
 pub(super) fn fine(names: Names<'_>, followed: Option<OpAt>) -> Words {
     let (story, trace) = (names.0, names.0.trace());
     let writes = trace.operations.iter().filter(|op| op.kind.is_write());
@@ -144,6 +159,10 @@ pub(super) fn fine(names: Names<'_>, followed: Option<OpAt>) -> Words {
         (_, None) if all == 0 => "No client has written yet.".into(),
         (_, None) => "No write has succeeded yet.".into(),
         (_, Some(took)) if all == 1 => format!("The write took {took}."),
+        (_, Some(_)) if let Some((slow, ns)) = outlier(trace).filter(|_| done == all) => {
+            let count = if all == 2 { "Both".into() } else { format!("All {all}") };
+            format!("{count} writes succeeded, but {} took {}.", names.request(slow), span(ns))
+        }
         (_, Some(took)) if done == 2 && all == 2 => format!("Both writes succeeded, in {took} on average."),
         (_, Some(took)) if done == all => format!("All {all} writes succeeded, in {took} on average."),
         (_, Some(took)) => format!("{done} of {all} writes succeeded, in {took} on average."),
@@ -166,6 +185,11 @@ pub(super) fn confirmation(names: Names<'_>, write: OpAt) -> Option<String> {
         return Some(format!("A write gets its “ok” once a majority of the servers{count} has it."));
     }
     let confirmers = match story.acknowledgement(write).map(|ruling| ruling.reason) {
+        Some(Reason::Followers(Tally { need: 1.., .. }))
+            if story.scenario.modes()[0].leader.ack.waits == Waits::InSync =>
+        {
+            format!("each {} that was in sync", words.follower)
+        }
         Some(Reason::Followers(Tally { need: need @ 1.., .. })) => {
             several(need, words.follower, words.followers)
         }

@@ -67,27 +67,34 @@ pub(super) fn moving(scenario: &Scenario) -> Option<Observation> {
 }
 
 pub(super) fn payment(scenario: &Scenario) -> Option<Observation> {
-    /// Enough for an election, and for the orders that are repeated after it.
-    const SETTLING_NS: u64 = SECOND_NS;
-    /// A payment is simulated for at most 20 minutes.
-    const LONGEST_WAIT_NS: u64 = 1_200 * SECOND_NS;
-    let (mut setup, terms) = scenario.own_payment().filter(|_| scenario.plot_flaw().is_none())?;
+    let (setup, terms) = scenario.own_payment().filter(|_| scenario.plot_flaw().is_none())?;
     let run = PaymentRun::on_terms(&setup, &terms);
     let owners = scenario.plot().iter().find_map(|line| match &line.action {
         Action::Pays { payer, payee, .. } => Some([payer.clone(), payee.clone()]),
         _ => None,
     })?;
-    // Without `run for`, a run already goes on until long after its last restart.
-    let is_cut_short = scenario.usual_length_ns() > setup.until_ns && {
-        let restarts = terms.crashes.iter().filter_map(|crash| crash.lasts_ns);
-        setup.until_ns += SETTLING_NS + restarts.sum::<u64>().min(LONGEST_WAIT_NS);
-        PaymentRun::on_terms(&setup, &terms).changes != run.changes
-    };
+    let is_cut_short = is_payment_cut_short(scenario, &run);
     let seen = of_payment(&run);
     Some(Observation {
         measures: Some(Measures::Payment(Payment { run, owners, is_cut_short }.into())),
         ..seen
     })
+}
+
+/// True if a longer run of a payment has other balances. Without `run for`, a run already goes on until long after its last restart.
+pub fn is_payment_cut_short(scenario: &Scenario, run: &PaymentRun) -> bool {
+    /// Enough for an election, and for the orders that are repeated after it.
+    const SETTLING_NS: u64 = SECOND_NS;
+    /// A payment is simulated for at most 20 minutes.
+    const LONGEST_WAIT_NS: u64 = 1_200 * SECOND_NS;
+    let Some((mut setup, terms)) =
+        scenario.own_payment().filter(|_| scenario.usual_length_ns() > run.until_ns)
+    else {
+        return false;
+    };
+    let restarts = terms.crashes.iter().filter_map(|crash| crash.lasts_ns);
+    setup.until_ns += SETTLING_NS + restarts.sum::<u64>().min(LONGEST_WAIT_NS);
+    PaymentRun::on_terms(&setup, &terms).changes != run.changes
 }
 
 /// The reason why a move says nothing about its writes.

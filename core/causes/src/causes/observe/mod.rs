@@ -6,6 +6,7 @@ mod measures;
 mod record;
 
 pub use amounts::{HOT_SPOTS, MOVING, PAYMENTS, RACKS, plot_observer};
+pub use measures::is_payment_cut_short;
 pub(super) use measures::{Measures, lacks_plot};
 pub use record::{Record, requests};
 pub(super) use record::{operation, stored};

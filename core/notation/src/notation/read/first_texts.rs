@@ -8,9 +8,9 @@ use alloc::{
     vec::Vec,
 };
 use quorate_model::{
-    scenario::{Load, Pane, Scenario, Verb, key},
+    scenario::{Load, Pane, Scenario, ScriptLine, Verb, key},
     sim::Peer,
-    trace::{Actor, EventKind},
+    trace::{Actor, EventKind, Outcome, Trace},
     util::{ClientId, NodeId, Unit},
 };
 
@@ -120,6 +120,11 @@ fn outage_without_requests(source: &Source<'_>, scenario: &Scenario) -> Option<(
     let warning = Remark::new(1, message, "it with requests, or “down:” in its place");
     let down = format!("down: {}", source.cast.text(&unit.to_string()));
     (is_idle && !scenario.has_expectations()).then(|| (line.line, warning.suggest(Fix::From(1), down)))
+}
+
+/// True if the request of a line runs, and gets no "ok".
+pub(super) fn fails(trace: &Trace, line: &ScriptLine) -> bool {
+    trace.operations.iter().any(|op| op.start_ns == line.at_ns && op.outcome != Outcome::Ok)
 }
 
 /// A writer who puts a client on one side of a split expects it to find the leader there.

@@ -1,14 +1,15 @@
 //! Finds the lines that say more than their reading, where that matters to the run. Each gets a warning, and the scenario then answers
 //! no expectation. A wording that only swaps synonyms is not listed here, and one whose meaning we can run is in [`intent`](super::intent).
 
-use super::{Attempt, Meaning, Row, intent::sets_level};
+use super::{Attempt, Meaning, Row, VERSIONS, intent::sets_level};
 use crate::notation::{Remark, cast::Cast, play};
-use alloc::{string::String, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 use core::cell::OnceCell;
+use quorate_causes::causes::{FactKind, plot_observer};
 use quorate_model::{
     consistency::{Guarantee, Judged},
     scenario::{Action, Edit, Flow, Keyspace, PlotLine, Scenario, ScriptLine, Verb, key},
-    trace::{Actor, ActorAt, EventKind, OpKind, Outcome, Trace},
+    trace::{Actor, ActorAt, EventKind, OpKind, Operation, Outcome, Trace},
     util::{NodeId, PartitionId, Unit},
 };
 
@@ -24,15 +25,38 @@ struct Gap {
 const GAPS: &[Gap] = &[
     Gap {
         words: "failed write/failed writes/write to fail/writes to fail/write fails/writes fail",
-        matters: |line| line.is_expectation() && line.in_some_run(|trace| only_others_fail(trace, true)),
-        message: "We check all requests together, and here only a read fails.",
+        matters: |line| line.is_expectation() && line.mixes_kinds(true),
+        message: "We check all requests together, and here that says nothing about the writes.",
         allowed: "“a failed request” or “no failed request”",
     },
     Gap {
         words: "failed read/failed reads/read to fail/reads to fail/read fails/reads fail",
-        matters: |line| line.is_expectation() && line.in_some_run(|trace| only_others_fail(trace, false)),
-        message: "We check all requests together, and here only a write fails.",
+        matters: |line| line.is_expectation() && line.mixes_kinds(false),
+        message: "We check all requests together, and here that says nothing about the reads.",
         allowed: "“a failed request” or “no failed request”",
+    },
+    Gap {
+        words: "the writes/the reads/the requests",
+        matters: |line| {
+            let is_meant =
+                |op: &&Operation| line.has("the requests") || op.kind.is_write() == line.has("the writes");
+            let spares_some = |trace: &Trace| {
+                let meant = || trace.operations.iter().filter(is_meant);
+                match () {
+                    () if line.row.read.contains("a failed request") => {
+                        meant().any(|op| op.outcome == Outcome::Ok)
+                    }
+                    () if line.row.read.contains("a lost write") => {
+                        Judged::of(trace).fates.lost.len() < meant().count()
+                    }
+                    () => line.row.read.contains("a stale read") && meant().count() > 1,
+                }
+            };
+            line.in_some_run(spares_some)
+                || line.row.read.contains("a failed request") && !line.scenario.plot().is_empty()
+        },
+        message: "We check whether that happens at least once, and not whether it happens to all of them.",
+        allowed: "“a failed request”, “a lost write” or “a stale read”",
     },
     Gap {
         words: "final/end/be/is/equal/equals",
@@ -190,9 +214,10 @@ const GAPS: &[Gap] = &[
             let names_no_key = |(_, flow): (&PlotLine, &Flow)| {
                 let Keyspace::One(key) = &flow.keys else { return false };
                 let name = key.as_str().to_lowercase();
-                line.has(&name)
-                    && (!line.cast.called(&name, false).is_empty()
-                        || NO_KEYS.split(' ').any(|noun| noun == name))
+                let is_other_thing = !line.cast.called(&name, false).is_empty()
+                    || NO_KEYS.split(' ').any(|noun| noun == name)
+                    || VERSIONS.iter().any(|(system, _)| *system == name);
+                line.has(&name) && is_other_thing || line.has(&format!("the {name}"))
             };
             !line.has("key") && line.flows().any(names_no_key)
         },
@@ -202,7 +227,7 @@ const GAPS: &[Gap] = &[
 ];
 
 /// Nouns that are parts of a system, and hardly the name of a key.
-const NO_KEYS: &str = "database db cluster system service app application site table store cache node server broker shard partition \
+const NO_KEYS: &str = "database db cluster system service app application backend api website site table store cache node server broker shard partition \
     range leader primary master follower replica standby secondary coordinator";
 
 /// Warns of each such line, and marks the scenario.
@@ -323,6 +348,29 @@ impl Line<'_> {
             && self.traces.get_or_init(run_all).iter().any(is_so)
     }
 
+    /// True if the answer about all requests may not be that about the writes, or about the reads.
+    fn mixes_kinds(&self, means_writes: bool) -> bool {
+        let Some(observer) = self.scenario.plot_pane().and_then(plot_observer) else {
+            return self.in_some_run(|trace| {
+                let failed = || trace.operations.iter().filter(|op| op.outcome != Outcome::Ok);
+                let is_other = |op: &Operation| op.kind.is_write() != means_writes;
+                trace.operations.iter().all(is_other) || failed().next().is_some() && failed().all(is_other)
+            });
+        };
+        let has_flow = |is_write| {
+            self.scenario
+                .plot()
+                .iter()
+                .any(|line| matches!(&line.action, Action::Gets(flow) if flow.is_write == is_write))
+        };
+        let has_failures = |setup| {
+            let seen = (observer.observe)(&self.scenario.only_setup(setup), 0);
+            seen.is_some_and(|seen| seen.facts.iter().any(|fact| fact.kind == FactKind::Unanswered))
+        };
+        !has_flow(means_writes)
+            || has_flow(!means_writes) && (0..self.scenario.setup_count()).any(has_failures)
+    }
+
     /// The keys in lines such as `expect x = 1`.
     fn asked_keys(&self) -> impl Iterator<Item = &str> {
         let claims = self.row.read.lines().filter_map(|line| line.trim_start().strip_prefix("expect "));
@@ -358,12 +406,6 @@ fn holds(trace: &Trace, rule: Guarantee) -> bool {
     Judged::of(trace).verdicts.iter().any(|verdict| verdict.rule == rule && verdict.is_ok() == Some(true))
 }
 
-/// True if requests fail, but none of the kind that the author has named.
-fn only_others_fail(trace: &Trace, means_writes: bool) -> bool {
-    let failed = || trace.operations.iter().filter(|op| op.outcome != Outcome::Ok);
-    failed().next().is_some() && failed().all(|op| op.kind.is_write() != means_writes)
-}
-
 /// The number of nodes that lead a partition, after each instant in which that changes.
 fn leader_counts(trace: &Trace) -> Vec<usize> {
     let (mut leaders, mut counts) = (Vec::<(PartitionId, ActorAt)>::new(), Vec::new());
@@ -372,10 +414,10 @@ fn leader_counts(trace: &Trace) -> Vec<usize> {
         for event in instant.iter().filter(|event| matches!(trace.actor(event.actor), Actor::Node(_))) {
             match event.what {
                 EventKind::Leads { partition, .. } if !leaders.contains(&(partition, event.actor)) => {
-                    leaders.push((partition, event.actor))
+                    leaders.push((partition, event.actor));
                 }
                 EventKind::StepsDown { partition, .. } => {
-                    leaders.retain(|leader| *leader != (partition, event.actor))
+                    leaders.retain(|leader| *leader != (partition, event.actor));
                 }
                 EventKind::Killed | EventKind::Crashed => leaders.retain(|(_, node)| *node != event.actor),
                 _ => {}

@@ -195,7 +195,9 @@ fn of_clients(
     };
     let mut later = script.iter().skip_while(|(.., it)| !matches!(it.verb, Verb::Kill(_) | Verb::Crash(_)));
     let is_blind = |verb: &Verb| verb.request_options().is_some_and(|options| options.coordinator.is_none());
-    if let Some(&(line, column, _)) = later.find(|(.., it)| is_blind(&it.verb)) {
+    let blind: Vec<_> = later.by_ref().filter(|(.., event)| is_blind(&event.verb)).collect();
+    let Some(trace) = (!blind.is_empty()).then(|| (source.play)(scenario)).flatten() else { return };
+    if let Some(&&(line, column, _)) = blind.iter().find(|(.., event)| first_texts::fails(&trace, event)) {
         let warning = Remark::new(column, message, "“via” and a node, or a client that finds one by itself");
         remarks.warn(line, warning.suggest(Fix::Add, String::from(cure)));
     }

@@ -256,6 +256,9 @@ impl<'a> Words<'a> {
         let (story, [payer, payee], amount) = (self.story, self.owners, self.amount());
         let longest = duration_ns(story.run.longest_lock_ns());
         match story.fact {
+            Fact::HalfPaid if story.is_cut_short() => {
+                (format!("{payer} paid {amount}, but {payee} hasn’t got it yet."), self.why_half())
+            }
             Fact::HalfPaid => (format!("{payer} paid {amount}, but {payee} never got it."), self.why_half()),
             Fact::StillLocked => {
                 let open = story.run.locks.iter().find(|lock| lock.to_ns.is_none());

@@ -27,24 +27,7 @@ pub(super) fn of(story: &Story) -> (String, String) {
     let has_copies = story.scenario.now().replicas() > 1 && has_line(story, at, is_write);
     let copies = if has_copies { " A write counts once for each copy." } else { "" };
     let (title, rule) = match trouble {
-        Trouble::Keys(keys) => {
-            let title = match &story.run.keys[keys] {
-                Keyspace::One(key) => format!("One key, “{key}”, overloaded {name}"),
-                Keyspace::Partitions => format!("Queries without a key overloaded {name}"),
-                keys if salt(story, at, keys).is_some() => format!("New keys overloaded {name}"),
-                _ if story.scenario.now().replicas() > 1 => "Every new key went to one partition".into(),
-                _ => "Every new key went to one node".into(),
-            };
-            let part = load.part(keys);
-            let share = format!(" {} of them are for {}.", rounded(part), noun(&story.run.keys[keys]));
-            let retries = format!(" {} of them are retries.", rounded(load.requests - load.demand()));
-            let share = match () {
-                () if load.requests > load.demand() + 0.5 => &retries,
-                () if part + 0.5 < load.requests => &share,
-                () => "",
-            };
-            (title, format!("{}: {numbers}{share}", rule(story, &story.run.keys[keys])))
-        }
+        Trouble::Keys(keys) => of_keys(story, keys, &numbers),
         Trouble::Copy => (
             format!("Copying partitions overloaded {name}"),
             format!(
@@ -120,6 +103,28 @@ pub(super) fn of(story: &Story) -> (String, String) {
         (None, None) => String::new(),
     };
     (format!("{title}{despite}."), rule)
+}
+
+/// For an overload that some keys cause, which have this index in the run. `numbers` is the sentence with the node's load.
+fn of_keys(story: &Story, keys: usize, numbers: &str) -> (String, String) {
+    let (at, name) = (story.fact.stretch, name(story, story.fact.node));
+    let load = &story.run.stretches[at].nodes[story.fact.node];
+    let title = match &story.run.keys[keys] {
+        Keyspace::One(key) => format!("One key, “{key}”, overloaded {name}"),
+        Keyspace::Partitions => format!("Queries without a key overloaded {name}"),
+        keys if salt(story, at, keys).is_some() => format!("New keys overloaded {name}"),
+        _ if story.scenario.now().replicas() > 1 => "Every new key went to one partition".into(),
+        _ => "Every new key went to one node".into(),
+    };
+    let part = load.part(keys);
+    let share = format!(" {} of them are for {}.", rounded(part), noun(&story.run.keys[keys]));
+    let retries = format!(" {} of them are retries.", rounded(load.requests - load.demand()));
+    let share = match () {
+        () if load.requests > load.demand() + 0.5 => &retries,
+        () if part + 0.5 < load.requests => &share,
+        () => "",
+    };
+    (title, format!("{}: {numbers}{share}", rule(story, &story.run.keys[keys])))
 }
 
 /// A split, a salt or a cache as the subject of a sentence.

@@ -18,6 +18,7 @@ use quorate_story::{
     leaders::{self, Decision, Leaders, News, Race, Value},
 };
 
+const UNSURE: &str = "Its client can’t tell whether it took effect.";
 const RETRY: &str = "A client got no answer and tried again. The usual cure is an id on each request, so that the leader can skip a repeat.";
 
 /// `None` for a run with only one leader, and for a change of members.
@@ -38,7 +39,11 @@ pub fn words(story: &Story) -> Option<Words> {
     let first =
         |op| if are_several { format!("The first was {}.", Names(story).request(op)) } else { String::new() };
     let reason = failed.map(|op| sentences([first(op), obstacle(Names(story), op)]));
-    let (title, second) = of_news(news, run, price);
+    // The rule for conflicts has nothing to do with a request that reaches no running node.
+    let has_missed = failed
+        .and_then(|op| story.failure(op))
+        .is_some_and(|ruling| matches!(ruling.reason, Reason::Down | Reason::Paused));
+    let (title, second) = of_news(news, run, if has_missed { UNSURE } else { price });
     let second = sentences([reason.unwrap_or_default(), second]);
     let setting = Rule::of(story).and_then(|rule| rule.own_phrase(story));
     Some((title, setting.map_or_else(|| second.clone(), |setting| format!("With {setting}: {second}"))))
@@ -128,7 +133,7 @@ fn of_news(news: News, run: &Leaders, price: &str) -> Words {
             if is_waiting {
                 format!("The run ended while {client} was still waiting.")
             } else {
-                price_if(run.avoids_conflicts(), "Its client can’t tell whether it took effect.")
+                price_if(run.avoids_conflicts(), UNSURE)
             },
         ),
         News::Unsettled { is_cut } => {

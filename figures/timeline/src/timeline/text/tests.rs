@@ -66,7 +66,7 @@ fn a_safe_failover_says_what_could_have_been_lost() {
     let [title, second] = phrases("v=1&s=slow-failover");
     assert_eq!(title, "n2 became the leader 24.9 s after n1 crashed.");
     assert!(
-        second.starts_with("n3 declared n1 dead after 25 s without a message from it. No acknowledged write was lost this time, but with asynchronous"),
+        second.starts_with("n1 was declared dead 25 s after its last heartbeat, which came before it went down. No acknowledged write was lost this time, but with asynchronous"),
         "{second}"
     );
     assert!(phrases("v=1&s=leader-follower")[1].ends_with("No acknowledged write was lost."));
