@@ -86,3 +86,12 @@ fn no_cause_is_about_another_fact_than_the_headline() {
     let words = Answer::of(&format!("{failover} / expect linearizable")).words();
     assert!(words.starts_with("Clients saw what a single copy") && !words.contains("Why:"), "{words}");
 }
+
+#[test]
+fn a_read_is_not_called_the_last_if_a_later_one_failed() {
+    let answer = Answer::of(
+        "replication: leaderless / expect fresh reads / at 1 s Ann writes x = 1 / at 2 s Ann reads x / \
+        at 3 s n2 and n3 crash / at 4 s Ann reads x",
+    );
+    assert!(answer.short.contains("the last answered read heard from"), "{answer:?}");
+}

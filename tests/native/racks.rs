@@ -459,7 +459,7 @@ const HEADLINES: [(&str, &str, &str); 12] = [
     (
         "v=1&s=kafka-racks",
         "With Broker 2 and rack r1 down, 12 of 24 partitions can’t be written with acks=all.",
-        "Rack r1 was already down. On its own, losing Broker 2 would have been harmless.",
+        "At acks=all, each partition needs 2 copies in sync. Rack r1 was already down. On its own, losing Broker 2 would have been harmless.",
     ),
     (
         "v=1&s=two-dcs&down=d1-d2&down0=none",

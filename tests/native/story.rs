@@ -150,7 +150,7 @@ fn the_words_name_the_rule_and_then_the_trigger() {
     assert_eq!(
         words(KAFKA),
         "Apache Kafka lost an acknowledged write. With acks = 1, broker-101 said “ok” while it had the only copy. Then it crashed. \
-        broker-101 crashes at 6 s, so invoice=18 is lost. It only happens together with the failed links around broker-101 at 4 s."
+        broker-101 crashes at 6 s, so invoice=18 is lost. It only happens together with the failed link between the leader and the others at 4 s."
     );
     let offers = Told::of_text(KAFKA).expect("a story").explanation.what_ifs;
     assert_eq!(offers.iter().map(|it| &*it.choice.label).collect::<Vec<_>>(), ["Set acks = all"]);

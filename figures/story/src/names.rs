@@ -18,7 +18,8 @@ impl Names<'_> {
 
     /// `None` if the list is too long to read.
     pub(crate) fn list(self, nodes: &[ActorAt]) -> Option<String> {
-        let list = joined(&nodes.iter().map(|node| self.actor(*node)).collect::<Vec<_>>());
+        let list =
+            opening(joined(&nodes.iter().map(|node| actor(self.0.trace(), *node)).collect::<Vec<_>>()));
         (nodes.len() == 1 || (matches!(nodes.len(), 2 | 3) && list.chars().count() <= LIST_CHARS))
             .then_some(list)
     }

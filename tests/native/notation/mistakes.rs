@@ -97,7 +97,10 @@ fn a_warning_marks_what_is_probably_not_meant() {
         ("split points: g, p", "no effect without ranges"),
         ("replication: leader\nnodes: 5\ncopies: 2\nat 1 s Ann reads x", "while every node has all keys"),
         ("replication: leader\nview: ring\nat 1 s n1 crashes", "doesn’t show events"),
-        ("replication: raft\nat 1 s the leader crashes\nat 9 s Ann reads x", "doesn’t retry"),
+        (
+            "replication: raft\nfirst leader: n1\nat 1 s the leader crashes\nat 9 s Ann reads x",
+            "doesn’t retry",
+        ),
         ("replication: leaderless\nat 1 s n1 crashes\nat 9 s Ann reads x", "coordinator that is down"),
         ("setup:\n  system: mysql\nsetup:\n  system: cassandra", "only the first setup"),
     ] {

@@ -160,7 +160,7 @@ fn copies_pauses_caches_and_retries_are_counted_as_they_should_be() {
         ),
         (
             "nodes: 2\nall keys get 1800 reads/s\nat 1 min the busiest partition splits",
-            "the whole cluster was at 90%.\n",
+            "n2 gets 1,350 requests/s, and can serve 1,000.",
         ),
         ("nodes: A, B\nall keys get 900 reads/s\nat 1 min C joins", "C has 33% of the keys"),
     ];

@@ -59,15 +59,17 @@ fn last_read(names: Names<'_>, read: OpAt) -> Option<String> {
     let op = story.trace().operation(read);
     let leader =
         story.evidence().leader(op.partition, op.end_ns?).filter(|_| story.played().has_one_leader());
+    let later = &story.trace().operations[read.0 as usize + 1..];
+    let last = if later.iter().any(|op| op.kind == OpKind::Get) { "last answered read" } else { "last read" };
     match (&asked[..], leader) {
         ([], _) => None,
         ([node], Some((leader, _))) if *node == leader => Some(format!(
-            "The last read went to the {}, {}, and found {found}.",
+            "The {last} went to the {}, {}, and found {found}.",
             names.leader(),
             names.actor(leader)
         )),
         _ => {
-            let clause = format!("the last read heard from {}, and found {found}", names.nodes(&asked));
+            let clause = format!("the {last} heard from {}, and found {found}", names.nodes(&asked));
             Some(with(story, (!has_own_level).then_some(rule), clause))
         }
     }

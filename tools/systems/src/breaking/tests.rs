@@ -284,7 +284,7 @@ fn a_scenario_without_reads_does_not_test_them() {
 fn a_write_on_a_crashed_node_is_not_reported_as_kept() {
     let page = searched("guarantee=acknowledged-kept&cluster=weak-quorum");
     assert_eq!(headline(&page), "Two failures left a write only on nodes that are down");
-    assert!(html(&page).contains("A split cuts n1 and c1 off from the other nodes."));
+    assert!(html(&page).contains("A split cuts n1 and the client off from the other nodes."));
     assert!(html(&page).contains("was acknowledged, but no running node has it"));
 }
 
