@@ -32,7 +32,7 @@ test("the story is about the setup that the headline is about, and has one fact"
 test("a view without suspects has a headline and no causes", () => {
   const { headline, second, ...rest } = explain("s=quarter");
   assert.ok(headline.length > 0 && second.length > 0);
-  assert.deepEqual(rest, { facts: [], causes: [], changes: [], whatIfs: [], setups: [], story: [], expectations: [] });
+  assert.deepEqual(rest, { more: "", facts: [], causes: [], changes: [], whatIfs: [], setups: [], story: [], expectations: [] });
 });
 
 test("the keys that moved are counted, however many there are", () => {

@@ -78,7 +78,7 @@ fn tell_apart<'a>(nodes: &mut [Node], namesakes: &[(&'a str, usize)], flaws: &mu
     }
 }
 
-/// The running node that has the address of this one, which is down. [`tell_apart`] has named both.
+/// The running node that has the address of this one, which is down. `tell_apart` has named both.
 pub fn successor(cluster: &Cluster, node: usize) -> Option<usize> {
     fn address(node: &Node) -> Option<&str> {
         let (address, _) = node.name.rsplit_once(" (").filter(|_| node.id.is_some())?;
