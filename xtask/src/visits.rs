@@ -74,8 +74,8 @@ pub const VISITS: &[Visit] = &[
     page("timeline link", &[TIMELINE], 16.0, 1_600),
     page("timeline page without the stage", &[PAGE, &["timeline"]], 3.0, 1_480),
     page("Raft link", &[PAGE, &["consensus", "stage"]], 6.0, 1_755),
-    page("several leaders page", &[PAGE, &["leaders", "stage"]], 1.0, 1_630),
-    page("hot spots page", &[PAGE, &["load"]], 1.0, 1_120),
+    page("several leaders page", &[PAGE, &["leaders", "stage"]], 1.0, 1_690),
+    page("hot spots page", &[PAGE, &["load"]], 1.0, 1_160),
     page("quorums page", &[PAGE, &["quorums"]], 2.0, 800),
     page("racks page", &[PAGE, &["racks"]], 1.0, 1_090),
     page("racks with a challenge", &[PAGE, &["racks", "challenge"]], 0.8, 1_300),
@@ -85,7 +85,7 @@ pub const VISITS: &[Visit] = &[
     page("timeline with an opponent", &[TIMELINE, &["opponent"]], 1.0, 2_145),
     Visit {
         scripts: &[PAGE_SCRIPTS, &["editor.js"]],
-        ..page("timeline with its text", &[TIMELINE, &["text"]], 1.0, 2_265)
+        ..page("timeline with its text", &[TIMELINE, &["text"]], 1.0, 2_480)
     },
     page(
         "timeline with drawers and dialogs",
@@ -95,12 +95,12 @@ pub const VISITS: &[Visit] = &[
     ),
     widget("ring widget", &[&["widget", "widget_ring"]], 4.0, 465),
     widget("ring widget from a text", &[WIDGET, &["widget_ring", "notation"]], 0.5, 1_000),
-    widget("timeline widget with chosen controls", &[WIDGET, &["widget_timeline", "prose"]], 0.5, 1_885),
+    widget("timeline widget with chosen controls", &[WIDGET, &["widget_timeline", "prose"]], 0.5, 1_990),
     widget("timeline widget", &[WIDGET, &["widget_timeline"]], 6.0, 1_365),
     widget("timeline widget from a text", &[WIDGET, &["widget_timeline", "notation"]], 3.0, 1_610),
     widget("Raft widget", &[WIDGET, &["consensus"]], 1.0, 1_585),
     widget("several leaders widget", &[WIDGET, &["leaders"]], 0.3, 1_465),
-    widget("hot spots widget", &[WIDGET, &["load"]], 0.3, 1_025),
+    widget("hot spots widget", &[WIDGET, &["load"]], 0.3, 1_070),
     widget("quorums widget", &[WIDGET, &["quorums"]], 2.0, 725),
     widget("racks widget", &[WIDGET, &["racks"]], 0.3, 1_030),
     widget("transactions widget", &[WIDGET, &["changes"]], 0.6, 875),
