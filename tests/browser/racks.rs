@@ -58,16 +58,8 @@ fn shows(reader: &Reader, state: &State) -> Outcome {
     reader.rest()?;
     // Move the mouse away, so that nothing is highlighted.
     reader.hover(3, 3)?;
-    let told = [
-        ("h1", quorate_figures::racks::text::headline(state.run())),
-        (".second", quorate_figures::racks::text::second(state.run())),
-    ];
-    for (selector, told) in told {
-        let wording = reader.text(selector)?;
-        if wording != plain(&told) {
-            return Err(Failure::new(format!("{selector} says «{wording}», not «{told}»")));
-        }
-    }
+    assert_eq!(reader.text("h1")?, plain(&quorate_figures::racks::text::headline(state.run())));
+    reader.has_second_of(&quorate_figures::racks::text::second(state.run()))?;
     let label = reader.find("svg.racks")?.attribute("aria-label")?.unwrap_or_default();
     assert_eq!(plain(&label), plain(&quorate_figures::racks::Rows::label(state.run())));
     let nodes = reader.js("return [...document.querySelectorAll('.racks [role=button][data-part^=n]')].map(one => [one.dataset.part, one.ariaLabel])")?;

@@ -231,13 +231,27 @@ impl Reader {
         self.says("h1", &quorate_figures::ring::headline(state.run()))?;
         self.says(".centre > :last-child text", &quorate_figures::ring::about_change(state.run()).number)?;
         self.rest()?;
-        let second = self.text(".second")?;
-        let told = quorate_figures::ring::second(state.run(), None).replace('\u{202f}', " ");
-        let end = told.split_once('…').map_or(told.as_str(), |(_, end)| end);
-        if !second.ends_with(end) {
-            return Err(Failure::new(format!("the second sentence is «{second}», not «{told}»")));
-        }
+        // The page has counted the keys, and `second` hasn't.
+        let told = quorate_figures::ring::second(state.run(), None);
+        let shown = self.text(".second")?;
+        let counted = told
+            .split_once('…')
+            .map(|(_, rest)| format!("{} {rest}", shown.split_inclusive(". ").next().unwrap_or_default()));
+        self.has_second_of(&counted.unwrap_or(told))?;
         self.has_address_of(state)
+    }
+
+    /// Fails unless there is a text below the headline, and each of its sentences is one of these. "Why" has the others.
+    pub(crate) fn has_second_of(&self, whole: &str) -> Outcome {
+        let (shown, whole) = (self.text(".second")?, whole.replace('\u{202f}', " "));
+        if shown.is_empty() != whole.is_empty()
+            || !shown.split_inclusive(". ").all(|sentence| whole.contains(sentence.trim()))
+        {
+            return Err(Failure::new(format!(
+                "the second sentence is «{shown}», which isn't from «{whole}»"
+            )));
+        }
+        Ok(())
     }
 
     pub(crate) fn has_address_of(&self, state: &State) -> Outcome {

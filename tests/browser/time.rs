@@ -45,7 +45,7 @@ fn shows(reader: &Reader, state: &State) -> Outcome {
     }
     let headline = playback.stories().ok_or("no stories")?.headline();
     reader.says("h1", &headline.title.to_string())?;
-    reader.says(".second", &headline.second.to_string())?;
+    reader.has_second_of(&headline.second.to_string())?;
     reader.has_address_of(state)
 }
 
