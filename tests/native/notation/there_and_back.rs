@@ -338,3 +338,36 @@ fn the_start_of_a_range_has_the_unit_of_its_end() {
     assert_eq!(["1 to 2 s", "1 to 2s", "1 s to 2 s"].map(timer), ["1s.2s"; 3]);
     assert_eq!(timer("150 to 300 ms"), "150ms.300ms");
 }
+
+#[test]
+fn a_general_setting_stays_ours_under_a_system_that_has_one_of_the_same_name() {
+    let squashed = |name: &str| name.to_lowercase().replace(|letter: char| !letter.is_alphanumeric(), "");
+    let mut checked = 0;
+    for (_, address) in catalog::system_starts() {
+        let start = parse(&address).scenario;
+        let system = start.modes()[0].system.as_ref().expect("a system");
+        let own: Vec<String> = system.settings().map(|setting| squashed(system.name(setting))).collect();
+        for setting in SETTINGS.iter().filter(|setting| own.contains(&squashed(setting.names[0]))) {
+            let values: Vec<&str> = match setting.control() {
+                Control::List(choices) => choices.iter().map(|(value, _)| *value).collect(),
+                Control::Slider(stops) => stops.into(),
+                _ => vec!["2"],
+            };
+            for edited in
+                values.into_iter().filter_map(|value| start.with_edit(&Edit::set(setting.key, value)).ok())
+            {
+                let text = to_text(&edited);
+                let read = scenario_of(&text).map(|read| read.setting(setting.key));
+                assert_eq!(read, Some(edited.setting(setting.key)), "{text}");
+                checked += 1;
+            }
+        }
+    }
+    assert!(checked > 3, "{checked}");
+}
+
+#[test]
+fn a_text_may_still_quote_the_labels_that_said_server() {
+    let read = scenario("replication: raft\nraft reads: use any server\nAdd and remove servers: single");
+    assert_eq!([read.setting("read"), read.setting("change")], ["stale", "single"]);
+}

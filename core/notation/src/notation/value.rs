@@ -114,8 +114,18 @@ pub(super) fn switch(word: &str) -> Option<bool> {
 pub(super) fn listed(setting: &Setting, words: &str) -> Option<&'static str> {
     let choices = if let Control::List(choices) = setting.control() { choices } else { &[] };
     let hashes = KeyHash::all().filter(|_| setting.key == key::HASH).map(|hash| (hash.id(), hash.label()));
-    let said = plain(&words.replace('\'', "’"));
-    choices.iter().copied().chain(hashes).find(|(_, label)| plain(label) == said).map(|(value, _)| value)
+    let said = label_words(words);
+    choices
+        .iter()
+        .copied()
+        .chain(hashes)
+        .find(|(_, label)| label_words(label) == said)
+        .map(|(value, _)| value)
+}
+
+/// The words of a label, for comparing. A text may quote one of an earlier release, which said "server".
+pub(super) fn label_words(label: &str) -> String {
+    plain(&label.replace('\'', "’")).replace("server", "node")
 }
 
 pub(super) fn separator(key: &str) -> &'static str {

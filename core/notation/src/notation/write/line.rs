@@ -5,8 +5,9 @@ use crate::notation::{
     plot_setting,
     read::{
         intent::has_levels,
-        setting::{OTHER_FIELDS, own_name},
+        setting::{OTHER_FIELDS, own_name, own_names},
     },
+    remark::plain,
     token::{quoted, split_comment, unquoted},
     value::{self, NONE, PER_ID},
 };
@@ -41,9 +42,13 @@ pub(super) fn lines(scenario: &Scenario, cast: &Cast, setup: usize, field: &str,
             .map(|(_, name)| format!("{name}: {value}"))
             .collect();
     };
+    let systems = scenario.modes().iter().filter_map(|mode| mode.system.as_ref());
+    let is_taken = systems.flat_map(own_names).any(|own| plain(own) == plain(names[0]));
     let line = |of: &str, text: String| match digit {
         // Under its name, it would set the levels of the requests.
         "" if *key == key::LEVEL && has_levels(scenario) => format!("{key}: {text}"),
+        // Its name would mean the system's own setting, such as etcd's `election-timeout`.
+        "" if is_taken => format!("{key}{of}: {text}"),
         "" => format!("{}{of}: {text}", names[0]),
         "0" => format!("{}{of} before: {text}", names[0]),
         _ => format!("{field}{of}: {text}"),
