@@ -4,7 +4,7 @@ use quorate_figures::story::{Attempt, NodeState, Story};
 use quorate_model::{
     protocol::consensus::Payload,
     scenario::Verb,
-    trace::{Actor, ActorAt, Event, EventKind, OpAt, Running, StorageKind, TextAt, Topic},
+    trace::{Actor, ActorAt, Event, EventKind, OpAt, OpKind, Running, StorageKind, TextAt, Topic},
 };
 use std::collections::BTreeMap;
 
@@ -185,6 +185,21 @@ impl<'a> Ledger<'a> {
         writes.sort();
         writes.dedup();
         Some(writes)
+    }
+
+    /// The value of a key that an elected server has only incremented. `None` for any other.
+    pub(super) fn counter(self, node: ActorAt, key: Option<TextAt>, at_ns: u64) -> Option<usize> {
+        let trace = self.0.trace();
+        let applied =
+            self.of_server(node, at_ns)?.into_iter().filter(|item| item.is_applied).map(|item| item.op);
+        let mut writes: Vec<OpAt> = applied
+            .filter(|op| Some(trace.operation(*op).key) == key && trace.operation(*op).kind.is_write())
+            .collect();
+        if self.0.scenario.modes()[0].leader.is_idempotent {
+            writes.sort();
+            writes.dedup();
+        }
+        writes.iter().all(|op| trace.operation(*op).kind == OpKind::Increment).then_some(writes.len())
     }
 
     /// True unless the events contradict a node's state.

@@ -14,7 +14,7 @@ use quorate_figures::{
 use quorate_model::{
     results::Run,
     scenario::Scenario,
-    trace::{Event, EventKind, Message, Trace},
+    trace::{Actor, Event, EventKind, Message, Trace},
 };
 use std::{mem::discriminant, rc::Rc};
 
@@ -61,12 +61,12 @@ impl Staged {
         Ok(())
     }
 
-    /// The events of all setups before a time.
-    fn past(&self, until_ns: u64) -> Vec<String> {
+    /// The events of all setups before a time, without what a new client is told before its first request.
+    fn past(&self, until_ns: u64, newcomer: Option<Actor>) -> Vec<String> {
         let results = catalog::results_for(self.run.clone());
         let lanes = timeline::SequenceView::all_lanes(&results);
         assert!(!lanes.is_empty(), "a run on the stage has a lane");
-        lanes.iter().flat_map(|lane| past(lane.trace, until_ns)).collect()
+        lanes.iter().flat_map(|lane| past(lane.trace, until_ns, newcomer)).collect()
     }
 
     /// The marks that a reader can press at an instant.
@@ -97,7 +97,7 @@ impl Staged {
 }
 
 /// The events before a time. A later line can change the numbers of texts and messages, so those are left out.
-fn past(trace: &Trace, until_ns: u64) -> Vec<String> {
+fn past(trace: &Trace, until_ns: u64, newcomer: Option<Actor>) -> Vec<String> {
     let word = |event: &Event| {
         let what = match event.what {
             EventKind::Applied { position, key, value, .. } => {
@@ -108,16 +108,28 @@ fn past(trace: &Trace, until_ns: u64) -> Vec<String> {
             }
             EventKind::Sent(at) | EventKind::Arrived(at) | EventKind::Lost(at) => {
                 let Message { topic, from, to, sent_ns, positions, epoch, op, .. } = trace.message(at);
+                let [from, to] = [from, to].map(|actor| trace.actor(*actor));
                 format!(
                     "{:?} {topic:?} {from:?} {to:?} {sent_ns} {positions:?} {epoch} {op:?}",
                     discriminant(&event.what)
                 )
             }
+            // A new client comes before the monitor among the actors.
+            EventKind::Suspects { whom, partition } => {
+                format!("suspects {:?} {partition:?}", trace.actor(whom))
+            }
             what => format!("{what:?}"),
         };
         format!("{} {} {what}", event.at_ns, trace.name(event.actor))
     };
-    trace.events.iter().take_while(|it| it.at_ns < until_ns).map(word).collect()
+    let is_news_for_newcomer = |event: &Event| matches!(event.what, EventKind::Sent(at) | EventKind::Arrived(at) | EventKind::Lost(at) if Some(trace.actor(trace.message(at).to)) == newcomer);
+    trace
+        .events
+        .iter()
+        .take_while(|it| it.at_ns < until_ns)
+        .filter(|event| !is_news_for_newcomer(event))
+        .map(word)
+        .collect()
 }
 
 /// Presses a mark that a seed chooses, and checks that the run before that stays as it was.
@@ -128,7 +140,10 @@ pub fn press_at_random(before: &Staged, seed: u64) -> Result<Staged, String> {
     let (choice, press_ns) = (dice.one_of(&choices), before.stage.press_ns(playhead));
     let checked = |after: Staged| {
         let until_ns = press_ns.min(before.stage.story().trace().end_ns);
-        let [old, new] = [before, &after].map(|it| it.past(until_ns));
+        let [known, actors] = [before, &after].map(|staged| &staged.stage.story().trace().actors);
+        let newcomer =
+            actors.iter().copied().find(|actor| matches!(actor, Actor::Client(_)) && !known.contains(actor));
+        let [old, new] = [before, &after].map(|it| it.past(until_ns, newcomer));
         let difference = || old.iter().zip(&new).find(|(old, new)| old != new);
         require(old == new, || format!("the past has changed: {:?}", difference()))?;
         after.judge().map(|()| after)

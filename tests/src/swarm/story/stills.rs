@@ -1,4 +1,4 @@
-//! Reads a still of the stage as a reader would, and checks its roles, values, cut links, counts and arrows against the run.
+//! Reads a still of the stage as a reader would, and checks its roles, values, badges, cut links, counts and arrows against the run.
 
 use std::collections::BTreeMap;
 
@@ -6,11 +6,12 @@ use super::{ledger::Ledger, require};
 use quorate_figures::{
     picture::{Element, Node, Paint, Value, legible::illegible},
     stage::{Cue, Layout, Playhead, Stage},
-    story::{BeatKind, Story},
+    story::{BeatKind, Point, Story, Switch},
 };
 use quorate_model::trace::{
-    Actor, ActorAt, EventKind, MessageAt, OpKind, Outcome, Running, StorageKind, Trace,
-    journal::{Entry, Note, Tally},
+    Actor, ActorAt, Arrival, EventKind, Message, MessageAt, OpKind, Outcome, Running, StorageKind, Topic,
+    Trace,
+    journal::{Entry, Note, Reason, Tally},
 };
 use quorate_model::{protocol::consensus::Payload, scenario::Verb, sim::Peer};
 
@@ -58,10 +59,12 @@ pub(super) fn judge(stage: &Stage, layout: &Layout, row: usize) -> Result<(), St
             .name(actor)
             .and_then(|()| still.role(actor))
             .and_then(|()| still.value(actor))
-            .and_then(|()| still.count(actor));
+            .and_then(|()| still.count(actor))
+            .and_then(|()| still.badge(actor));
         checks.map_err(|problem| format!("{} {problem}", still.trace().name(actor)))?;
     }
-    still.cuts().and_then(|()| still.arrows()).and_then(|()| still.outcome())
+    let checks = [Still::cuts, Still::arrows, Still::outcome, Still::holders, Still::loser, Still::escapes];
+    checks.into_iter().try_for_each(|check| check(&still))
 }
 
 impl Still<'_> {
@@ -197,6 +200,9 @@ impl Still<'_> {
         };
         let fits = match (&values[..], &lines[..]) {
             ([], _) => true,
+            _ if let Some(count) = ledger.counter(node, self.stage.key(), at_ns) => {
+                lines.concat() == count.to_string()
+            }
             _ if merged.is_some_and(|it| is_it(&lines.concat(), &it)) => true,
             ([only], _) => is_it(&lines.concat(), only),
             ([first, others @ ..], [top, bottom]) => is_it(top, first) && is_it(bottom, &others.join(", ")),
@@ -227,6 +233,14 @@ impl Still<'_> {
             };
             numbers == expected && tallies[at + 1..].iter().all(|(later, _)| later != subject)
         };
+        // A leader counts its followers. Any other word would have readers look for one more copy, or one less.
+        let last =
+            self.story().journal().between(0, self.cue.still_ns).iter().rfind(|entry| tally(entry).is_some());
+        let counts_followers = self.story().played().has_one_leader()
+            && last.is_some_and(|entry| matches!(entry.note, Note::Decides(_, Reason::Followers(_))));
+        require(!counts_followers || !words.contains("ack"), || {
+            format!("counts its followers as “{words}”")
+        })?;
         require(tallies.iter().enumerate().any(is_shown), || {
             format!("counts “{words}”, but has {:?}", tallies.last())
         })
@@ -288,20 +302,127 @@ impl Still<'_> {
         Ok(())
     }
 
+    /// What a client's badge says of a request: `None` while it waits.
+    fn shown_outcome(&self, client: ActorAt) -> Option<(String, Option<Outcome>)> {
+        let words = texts(self.own("outcome", client)?, None).concat();
+        let outcome = match words.split(' ').collect::<Vec<_>>()[..] {
+            ["writing" | "reading" | "waits", ..] => None,
+            [.., "error"] => Some(Outcome::Fail),
+            ["no", _] | ["timeout"] => Some(Outcome::Unknown),
+            _ => Some(Outcome::Ok),
+        };
+        Some((words, outcome))
+    }
+
+    /// A badge is whole. It is about the client's last request, unless the row ends an earlier one or it reports harm.
+    fn badge(&self, client: ActorAt) -> Result<(), String> {
+        let Some((words, shown)) = self.shown_outcome(client) else { return Ok(()) };
+        let (trace, at_ns) = (self.trace(), self.cue.still_ns);
+        let last = trace.operations.iter().rfind(|op| op.client == client && op.start_ns <= at_ns);
+        let ended = match self.cue.row.beat.kind {
+            BeatKind::Request(op) | BeatKind::Ends { request: op, .. } => Some(trace.operation(op)),
+            _ => None,
+        };
+        let mut requests = last.into_iter().chain(ended.filter(|op| op.client == client));
+        let is_cut = words.starts_with('…')
+            && !requests.clone().any(|op| op.kind == OpKind::Get && op.outcome == Outcome::Ok);
+        let is_harm = words.ends_with("lost")
+            || matches!(self.story().fact.point, Point::StaleRead { read, .. } if trace.operation(read).client == client);
+        let fits = requests.any(|op| shown == op.end_ns.filter(|ns| *ns <= at_ns).map(|_| op.outcome));
+        require(!is_cut && (fits || is_harm), || format!("has the badge “{words}” after {last:?}"))
+    }
+
     /// A row that tells a request with its outcome shows that outcome at its client.
     fn outcome(&self) -> Result<(), String> {
         let BeatKind::Request(at) = self.cue.row.beat.kind else { return Ok(()) };
         let op = self.trace().operation(at);
-        let Some(words) = self.own("outcome", op.client).map(|it| texts(it, None).concat()) else {
-            return Ok(());
-        };
-        let shown = match words.split(' ').collect::<Vec<_>>()[..] {
-            ["writing" | "reading" | "waits", ..] => None,
-            [.., "error"] => Some(Outcome::Fail),
-            ["no", _] => Some(Outcome::Unknown),
-            _ => Some(Outcome::Ok),
-        };
+        let Some((words, shown)) = self.shown_outcome(op.client) else { return Ok(()) };
         require(shown == op.end_ns.map(|_| op.outcome), || format!("the client says “{words}” for {op:?}"))
+    }
+
+    /// A running node that has a write, by the row's sentence, doesn't look empty.
+    fn holders(&self) -> Result<(), String> {
+        let BeatKind::Ends { request, holders, .. } = &self.cue.row.beat.kind else { return Ok(()) };
+        let looks_empty = |node: &&ActorAt| {
+            let has_words =
+                |disc| ["value", "received"].iter().any(|class| !texts(disc, Some(class)).is_empty());
+            Ledger(self.story()).running(**node, self.cue.still_ns) == Running::On
+                && Ledger(self.story()).holds(**node, *request, None, self.cue.still_ns) == Some(true)
+                && self.own("disc", **node).is_some_and(|disc| !has_words(disc))
+        };
+        let op = self.trace().operation(*request);
+        let empty =
+            holders.iter().find(looks_empty).filter(|_| Some(op.key) == self.stage.key() && op.matched);
+        require(empty.is_none(), || format!("{empty:?} has the write, but looks empty"))
+    }
+
+    /// The still of a write that has lost against another shows it, in a disc or in a chip.
+    fn loser(&self) -> Result<(), String> {
+        let (trace, fact) = (self.trace(), &self.story().fact);
+        let Point::Lost { write, node, winner: Some(_), .. } = fact.point else { return Ok(()) };
+        if !self.cue.is_fact()
+            || self.own("disc", node).is_none()
+            || Some(trace.operation(write).key) != self.stage.key()
+        {
+            return Ok(());
+        }
+        let colour = Paint::of_write(trace, write);
+        let has_colour = |element: &Element| {
+            element
+                .attributes()
+                .iter()
+                .any(|(_, value)| [colour, colour.edge()].map(Value::Paint).contains(value))
+        };
+        let parts =
+            self.shown().flat_map(|actor| [self.own("disc", actor), self.own("chip", actor)]).flatten();
+        let is_in_view = parts
+            .flat_map(Element::descendants)
+            .any(|element| has_colour(element) || texts(element, None).concat().ends_with(" lost"));
+        require(is_in_view, || "the lost value is gone".into())
+    }
+
+    /// True if a message left before the row's crash or cut, and arrives in spite of it.
+    fn is_escaping(&self, message: &Message) -> bool {
+        let beat = &self.cue.row.beat;
+        let is_hit = match &beat.kind {
+            BeatKind::Switches(Switch::Crash | Switch::PowerLoss, nodes) => nodes.contains(&message.from),
+            BeatKind::Line(_) => self
+                .trace()
+                .splits
+                .iter()
+                .any(|split| split.from_ns == beat.at_ns && split.separates(message.from, message.to)),
+            _ => false,
+        };
+        is_hit
+            && message.sent_ns <= beat.at_ns
+            && matches!(message.arrival, Arrival::At(ns) if ns > self.cue.still_ns)
+    }
+
+    /// An answer or a replica's write that escapes has an arrow on its link.
+    fn escapes(&self) -> Result<(), String> {
+        let (trace, shown) = (self.trace(), self.shown().collect::<Vec<_>>());
+        let is_drawn = |message: &Message| {
+            self.arrow_messages()
+                .any(|at| (trace.message(at).from, trace.message(at).to) == (message.from, message.to))
+        };
+        let hidden = trace
+            .messages
+            .iter()
+            .filter(|message| [Topic::Done, Topic::Write].contains(&message.topic))
+            .find(|message| {
+                self.is_escaping(message)
+                    && shown.contains(&message.from)
+                    && shown.contains(&message.to)
+                    && !is_drawn(message)
+            });
+        require(hidden.is_none(), || format!("{hidden:?} is on its way, but not in the picture"))
+    }
+
+    fn arrow_messages(&self) -> impl Iterator<Item = MessageAt> {
+        self.all
+            .iter()
+            .filter_map(|element| element.key()?.strip_prefix("arrow-")?.parse().ok())
+            .map(MessageAt)
     }
 
     /// True if the committed log of elected servers doesn't list a node at the still's instant, although it changes its members.
@@ -320,12 +441,10 @@ impl Still<'_> {
     /// Each arrow has been sent, and belongs to the row: to its beat, to its write, or to the node that it is about.
     fn arrows(&self) -> Result<(), String> {
         let (trace, beat) = (self.trace(), &self.cue.row.beat);
-        for at in
-            self.all.iter().filter_map(|it| it.key()?.strip_prefix("arrow-")?.parse().ok()).map(MessageAt)
-        {
+        for at in self.arrow_messages() {
             let message = trace.message(at);
             let belongs = match beat.kind {
-                _ if beat.shown_messages().any(|own| own == at) => true,
+                _ if beat.shown_messages().any(|own| own == at) || self.is_escaping(message) => true,
                 BeatKind::Request(op) => {
                     trace.operation(op).kind.is_write()
                         && message.sent_ns >= trace.operation(op).start_ns
