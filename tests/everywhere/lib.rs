@@ -387,6 +387,7 @@ const EXAMPLES_OVER_TIME: &[(&str, u64)] = &[
     ("split-brain", 0xd561_e5e3_37d8_7b0e),
     ("false-detection", 0x33a5_e057_8313_9f01),
     ("phi-accrual", 0x7a15_443a_9c3e_ab54),
+    ("booking", 0xf552_bec5_7d7e_4321),
     ("both-die", 0x626e_8777_4921_7d7d),
     ("slow-failover", 0xd4ca_92a5_915c_5779),
     ("planned-transfer", 0x8a65_6c8a_3562_5c19),

@@ -77,7 +77,7 @@ fn the_second_sentence_has_the_rule_and_its_numbers() {
         (
             "replication: raft / first leader: n1 / raft reads: lease / at 2 s the network splits into n1, Ann | n2, n3 / \
              at 2 s n1 pauses for 3 s / at 5001 ms Ann reads key via n1",
-            "n1 had no valid lease, so it needed 2 of 3 servers to confirm that it still led, and only 1 did.",
+            "n1 had no valid lease, so it needed 2 of 3 nodes to confirm that it still led, and only 1 did.",
         ),
         (
             "system: galera / nodes: 2 / at 1 s Ann writes x = 1 / at 2 s n2 loses power / at 30 s Ann reads x via n1",
@@ -95,7 +95,7 @@ fn the_second_sentence_has_the_rule_and_its_numbers() {
         ),
         (
             "system: zookeeper / first leader: n3 / at 5 s n1 and n2 crash / at 40 s Ann reads x",
-            "A majority of 3 servers is 2, and with fewer, n3 didn’t even answer reads.",
+            "A majority of 3 nodes is 2, and with fewer, n3 didn’t even answer reads.",
         ),
         (
             "system: galera / nodes: 2 / at 2 s n2 loses power / at 30 s Ann writes x = 1 via n1",

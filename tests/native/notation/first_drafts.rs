@@ -194,7 +194,7 @@ fn a_text_beyond_a_limit_is_told_which() {
     let raft =
         |text: &str| format!("{:?}", from_text(&lines(&format!("replication: raft / {text}"))).warnings);
     assert!(raft("every 1 s from 1 s to 101 s Ann reads x").contains("at most 100 events"));
-    assert!(raft("nodes: 10").contains("at most 9 servers"));
+    assert!(raft("nodes: 10").contains("at most 9 nodes"));
     let captions = (0..50).map(|at| format!("at {at} ms say {}", "写".repeat(200))).collect::<Vec<_>>();
     let errors = from_text(&captions.join("\n")).errors;
     assert!(

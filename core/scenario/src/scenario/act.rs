@@ -66,7 +66,7 @@ impl ScriptLine {
             },
             Replication::Raft => match &self.verb {
                 Verb::Add(id) | Verb::Remove(id) if !cluster.has(*id) => {
-                    Some(format!("is about {id}, which is not among the servers: raise their number"))
+                    Some(format!("is about {id}, which is not among the nodes: raise their number"))
                 }
                 Verb::Insert(..) | Verb::Upgrade(_) | Verb::Rebuild(_) => {
                     Some("is not simulated with Raft".into())

@@ -55,13 +55,13 @@ impl Scenario {
             ));
         }
         if self.now.nodes().len() > limit::RAFT_SERVERS {
-            return Err(format!("{name} is simulated with at most {} servers", limit::RAFT_SERVERS));
+            return Err(format!("{name} is simulated with at most {} nodes", limit::RAFT_SERVERS));
         }
         if self.experiment.script.len() > limit::RAFT_LINES {
             return Err(format!("{name} is simulated with at most {} events", limit::RAFT_LINES));
         }
         if self.first_membership().voters.except(self.raft_servers(&self.raft.witnesses)).is_empty() {
-            return Err("no server can lead: at least one must be neither a learner nor a witness".into());
+            return Err("no node can lead: at least one must be neither a learner nor a witness".into());
         }
         Ok(())
     }

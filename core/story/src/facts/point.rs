@@ -141,6 +141,14 @@ pub enum Point {
 }
 
 impl Point {
+    /// A write that is lost or overwritten, and the one that took its place.
+    pub const fn loser(self) -> Option<(OpAt, Option<OpAt>)> {
+        match self {
+            Point::Lost { write, winner, .. } | Point::Overwritten { write, winner } => Some((write, winner)),
+            _ => None,
+        }
+    }
+
     /// The requests that it is about, the main one first.
     pub fn requests(self) -> impl Iterator<Item = OpAt> {
         self.request_slots().into_iter().flatten()

@@ -143,7 +143,7 @@ fn client_in_a_split(source: &Source<'_>, scenario: &Scenario) -> Option<(usize,
         (split_ns..healed_ns.unwrap_or(u64::MAX)).contains(&it.at_ns)
             && it.verb.request_options().is_some_and(|it| it.coordinator.is_none() && is_listed(it.client))
     })?;
-    let message = "This may go to a server on the other side of the split, and the client doesn’t retry.";
+    let message = "This may go to a node on the other side of the split, and the client doesn’t retry.";
     let warning =
         Remark::new(line.tokens[0].column, message, "“via” and a node, or a client that finds one by itself");
     (scenario.setting(key::REPL) == "raft" && !has_any(source, &[key::SYS, key::RETRY]))

@@ -171,7 +171,7 @@ pub(in crate::notation) fn own_name(name: &str) -> &str {
     name.split(" (").next().unwrap_or(name)
 }
 
-pub(super) fn own_names(chosen: &SystemConfig) -> impl Iterator<Item = &'static str> {
+pub(in crate::notation) fn own_names(chosen: &SystemConfig) -> impl Iterator<Item = &'static str> {
     chosen.settings().map(|setting| own_name(chosen.name(setting)))
 }
 
@@ -191,7 +191,7 @@ pub(in crate::notation) fn by_name(name: &str) -> Option<(&'static str, &'static
 }
 
 fn has_label(setting: &Setting, name: &str) -> bool {
-    let words = |text: &str| plain(&text.replace(',', " ").replace('\'', "’"));
+    let words = |text: &str| value::label_words(&text.replace(',', " "));
     let initial = |text: &str| text.bytes().next().map(|it| it.to_ascii_lowercase());
     initial(setting.label) == initial(name) && words(setting.label) == words(name)
 }

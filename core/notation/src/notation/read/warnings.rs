@@ -189,7 +189,7 @@ fn of_clients(
     let is_chosen = |it: &super::Entry<'_>| [key::SYS, key::RETRY, key::COORD].contains(&it.key());
     let (message, cure) = match scenario.setting(key::REPL).as_str() {
         _ if source.has_example || source.entries.iter().any(is_chosen) => return,
-        "raft" => ("This may go to a server that is down, and the client doesn’t retry.", "retries: 1"),
+        "raft" => ("This may go to a node that is down, and the client doesn’t retry.", "retries: 1"),
         "leaderless" => ("This may go to a coordinator that is down.", "coordinator: driver"),
         _ => return,
     };
