@@ -22,6 +22,7 @@ mod lab;
 mod latency;
 mod layers;
 mod load;
+mod look;
 mod metrics;
 mod named_keys;
 mod names;

@@ -229,3 +229,105 @@ fn three_servers_of_a_data_centre_fit_the_narrowest_stage() {
     let height = Layout::new(&staged(text).stage, 300.0.into()).size.1;
     assert!(height < 800.0, "{height}");
 }
+
+/// The words in the still of the row whose sentence has these words, on a phone. The judge has passed all stills.
+fn words_in_still(text: &str, row: &str) -> Vec<String> {
+    let staged = staged(text);
+    assert_eq!(staged.judge(), Ok(()));
+    let row = sentences(&staged).iter().position(|sentence| sentence.contains(row)).expect(row);
+    let picture =
+        staged.stage.frame(&Layout::bare(&staged.stage, 366.0.into()), Playhead::Still(row), None, false);
+    let svg = to_svg(&picture, Palette::Light).replace('\u{202f}', " ");
+    let word = |piece: &str| {
+        let (tag, words) = piece.rsplit_once('>')?;
+        let is_struck = tag.rsplit('<').next()?.contains("line-through");
+        Some(if is_struck { format!("~{words}~") } else { words.into() })
+    };
+    svg.split("</text>").filter_map(word).collect()
+}
+
+fn count(words: &[String], word: &str) -> usize {
+    words.iter().filter(|shown| *shown == word).count()
+}
+
+#[test]
+fn a_badge_stays_with_the_last_request() {
+    let text = "replication: leaderless\n\
+        write quorum: 2\n\
+        read quorum: 1\n\
+        repair: none\n\
+        run for: 12 s\n\
+        at 1 s Till writes cash = 40 via n1\n\
+        at 2 s the network splits into n1, Till | n2, n3, Bank\n\
+        at 3 s Till writes cash = 55 via n1\n\
+        at 6 s the network heals\n\
+        at 9 s Bank reads cash via n1";
+    let words = words_in_still(text, "still differ");
+    assert_eq!(count(&words, "no “ok”"), 1, "{words:?}");
+}
+
+#[test]
+fn a_counter_shows_what_its_node_has_applied() {
+    let text = "replication: raft\n\
+        nodes: 5\n\
+        first leader: n1\n\
+        deduplicate retries: off\n\
+        retries: 2\n\
+        at 400 ms Ann increments hits\n\
+        at 800 ms the link from n1 to Ben fails\n\
+        at 900 ms Ben increments hits via n1\n\
+        at 1500 ms the network heals\n\
+        at 3 s Cleo reads hits";
+    let words = words_in_still(text, "heals");
+    assert_eq!([count(&words, "2"), count(&words, "3")], [5, 0], "{words:?}");
+}
+
+#[test]
+fn the_losing_value_stays_in_view_with_both_timestamps() {
+    let text = "replication: leaderless\n\
+        at 1 ms the clock of n1 is 2 s ahead\n\
+        at 1 s Ida writes plan = basic via n1\n\
+        at 2 s Jon writes plan = pro via n2\n\
+        at 3 s Kim reads plan";
+    let words = words_in_still(text, "is lost");
+    assert_eq!(["~pro~", "3.001", "~2.001~"].map(|word| count(&words, word)), [1; 3], "{words:?}");
+}
+
+#[test]
+fn a_badge_keeps_its_no_on_a_phone() {
+    let text = "replication: leaderless\n\
+        nodes: 5\n\
+        copies: 5\n\
+        write quorum: 3\n\
+        read quorum: 3\n\
+        at 10 ms Ann writes seat = free via n1\n\
+        at 100 ms n3, n4 and n5 crash\n\
+        at 200 ms Ben writes seat = taken via n1\n\
+        at 2 s n3, n4 and n5 come back\n\
+        at 4 s Cleo reads seat via n4";
+    let words = words_in_still(text, "gets no “ok”");
+    assert_eq!(count(&words, "no “ok”") + count(&words, "no ok"), 1, "{words:?}");
+}
+
+#[test]
+fn a_leader_counts_followers_and_they_show_what_they_have_received() {
+    let text = "system: kafka\n\
+        brokers: 3\n\
+        acks = all\n\
+        min.insync.replicas = 2\n\
+        at 1 s  n3 is 2 s slower\n\
+        at 2 s  Producer writes order = 1";
+    let words = words_in_still(text, "gets “ok”");
+    assert_eq!(["2 followers", "received", "1"].map(|word| count(&words, word)), [1, 2, 3], "{words:?}");
+}
+
+#[test]
+fn a_copy_that_has_left_is_drawn_across_a_new_cut_and_past_a_crash() {
+    for (fault, row) in [("the network splits into n1, Ann | n2, n3", "split"), ("n1 crashes", "crashes")] {
+        let text = format!(
+            "replication: leader\nlatency: 10 ms\nrun for: 2 s\nat 10 ms Ann writes x = 1\nat 28 ms {fault}"
+        );
+        let words = words_in_still(&text, row);
+        assert!(count(&words, "x=1") > 0, "{words:?}");
+    }
+}

@@ -12,7 +12,7 @@ mod views;
 pub use kinds::Kind;
 pub(crate) use render::keys;
 pub use render::{Drawing, Picture, render};
-pub use starts::{Start, starts, system_starts};
+pub use starts::{starts, system_starts};
 pub use views::{Download, ENTRIES, VIEWS};
 
 use crate::{

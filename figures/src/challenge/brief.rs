@@ -77,7 +77,7 @@ pub fn how_to(challenge: &Challenge, design: &Scenario) -> String {
     let of_faults = terms.budget.as_ref().map(|budget| {
         let next = match challenge.spent(design) {
             _ if design.diagram(false) == DiagramKind::Stage => {
-                "Play the run or step through it, and press a server or a link at the right moment. Undo takes a fault back."
+                "Play the run or step through it, and press a node or a link at the right moment. Undo takes a fault back."
             }
             0 => "Press a node to add a fault.",
             spent if spent < budget.count => {

@@ -28,7 +28,7 @@ fn every_example_has_its_address_and_a_dark_theme_and_no_advice_on_pressing() {
         let svg = illustration(&example.scenario(), false).svg();
         assert!(svg.contains(&format!("<metadata>v=1&amp;s={}<", example.id)), "{}", example.id);
         assert!(
-            svg.contains("@media(prefers-color-scheme:dark){[fill=\"#ffffff\"]{fill:#11141b}"),
+            svg.contains("@media(prefers-color-scheme:dark){[fill=\"#ffffff\"]{fill:#0b0d17}"),
             "{}",
             example.id
         );

@@ -37,6 +37,6 @@ fn disc(scene: &Scene, id: NodeId, (x, y): (f64, f64)) -> Element {
         .with("font-size", "15")
         .with("font-weight", "700")
         .with("text-anchor", "middle")
-        .with("fill", Paint::on_node(id));
+        .with("fill", Paint::OnValue);
     Element::group().with_part(part).child(Element::disc((x, y), 15.0).with("fill", paint)).child(letter)
 }

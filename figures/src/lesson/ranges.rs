@@ -32,8 +32,7 @@ pub(super) fn ranges(scene: &Scene, width: f64) -> Option<Element> {
         };
         let block = Element::rect((left, TOP), (each - GAP, HEIGHT)).with("rx", "4").with("fill", paint);
         let name = text(middle, TOP + 31.0, scene.name(id), 22.0).with("font-weight", "700");
-        let group =
-            Element::group().with_part(part).child(block).child(name.with("fill", Paint::on_node(id)));
+        let group = Element::group().with_part(part).child(block).child(name.with("fill", Paint::OnValue));
         Some(group.child(text(middle, TOP + HEIGHT + 20.0, label, 14.0).with("fill", Paint::Ink)))
     };
     let key = racks.followed().map(|at| {

@@ -10,6 +10,7 @@ mod layout;
 mod presses;
 mod run;
 
+pub use draw::Subtitle;
 pub use film::{CAMERA, Camera, Film, Shot};
 pub use layout::Layout;
 pub use presses::Past;

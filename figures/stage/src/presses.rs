@@ -1,18 +1,28 @@
 //! Turns presses into edits. Each adds a line to the script just after the instant shown, so the run up to then stays the same.
 
-use crate::{Playhead, Stage, run::Cast};
-use quorate_kit::{picture::Part, target::Target, text::instant, view::Choice};
+use crate::{
+    Playhead, Stage,
+    run::{Cast, Member},
+};
+use quorate_kit::{
+    picture::Part,
+    target::Target,
+    text::{instant, span},
+    view::Choice,
+};
 use quorate_model::{
-    scenario::{Edit, RequestOptions, Scenario, ScriptLine, Text, Verb},
+    protocol::leader_follower::Reads,
+    scenario::{Edit, Load, Replication, RequestOptions, Scenario, ScriptLine, Text, Verb, key},
     sim::Peer,
-    trace::{Actor, ActorAt, OpAt, OpKind, Topic},
-    util::{ClientId, NodeId, PartitionId, Unit},
+    trace::{Actor, ActorAt, Message, OpAt, OpKind, Topic},
+    util::{ClientId, NodeId, PartitionId, Unit, limit},
 };
 use quorate_story_figure::{Row, Story};
 use std::rc::Rc;
 
 /// A press happens at the next multiple of this.
 const STEP_NS: u64 = 100_000;
+const LAGS_NS: [u64; 2] = [50_000_000, 2_000_000_000];
 
 /// The cast and the rows that a press keeps.
 pub struct Past {
@@ -150,9 +160,22 @@ impl Press<'_> {
             with_clients.map(|label| self.cut_off(&label, actor, &clients)),
         ];
         Target { is_direct: true, ..Target::new(name.into(), String::new(), choices) }
+            .with_group("Apply writes", self.lags(actor, id))
             .with_group("Cut it off", cut_off.into_iter().flatten().flatten().collect())
             .with_group("Cut the link to", links(false))
             .with_group("Heal the link to", links(true))
+    }
+
+    /// A leader applies a write before it answers, so only the others can lag.
+    fn lags(&self, actor: ActorAt, id: NodeId) -> Vec<Choice> {
+        let story = &self.stage.story;
+        if story.lag_ns(actor, self.at_ns).is_some() {
+            return vec![self.choice("at once again", Verb::Lag(id, 0))];
+        }
+        let leads =
+            story.evidence().spans.leads.at(actor, self.at_ns.min(story.trace().end_ns) - 1).is_some();
+        let lag = |ns: &u64| self.choice(&format!("with a lag of {}", span(*ns)), Verb::Lag(id, *ns));
+        LAGS_NS.iter().filter(|_| !leads && story.nodes().count() > 1).map(lag).collect()
     }
 
     /// The clients whose last request went to a server. If there is none, the first client.
@@ -190,24 +213,84 @@ impl Press<'_> {
     }
 
     fn client(&self, actor: ActorAt, id: ClientId) -> Target {
+        let own = RequestOptions { client: Some(id).filter(|id| id.0 > 1), ..RequestOptions::default() };
+        let choices = |options| {
+            self.requests(options)
+                .into_iter()
+                .flatten()
+                .map(|(label, verb)| self.choice(&label, verb))
+                .collect()
+        };
+        let (frees_reads, way) = (self.can_free_reads(), self.way_of_reads());
+        let via_each = |options: RequestOptions, is_read: bool| {
+            let via = |member: &Member| {
+                let Actor::Node(node) = self.stage.trace().actor(member.actor) else { return None };
+                let [(_, write), (_, read)] =
+                    self.requests(RequestOptions { coordinator: Some(node), ..options })?;
+                let mut choice = self.choice(&member.name, if is_read { read } else { write });
+                choice.edits.splice(0..0, (is_read && frees_reads).then(|| Edit::set(key::READS, "any")));
+                Some(choice)
+            };
+            self.stage.cast.members.iter().filter(|member| member.pile == 0).filter_map(via).collect()
+        };
+        let target = Target::new(self.name(actor).into(), String::new(), choices(own))
+            .with_group(&format!("Read {way}"), via_each(own, true))
+            .with_group("Write via", via_each(own, false));
+        let Some(newcomer) = self.new_client() else { return target };
+        let newcomer = RequestOptions { client: Some(newcomer), ..own };
+        target
+            .with_group("A new client:", choices(newcomer))
+            .with_group(&format!("A new client reads {way}"), via_each(newcomer, true))
+    }
+
+    /// True if only the leader answers reads, and letting any replica do that changes no other read.
+    fn can_free_reads(&self) -> bool {
+        let scenario = &self.stage.story.scenario;
+        let has_read =
+            scenario.experiment().script_lines().iter().any(|line| matches!(line.verb, Verb::Get(..)));
+        scenario.experiment().replication() == Replication::Leader
+            && scenario.modes().iter().all(|mode| mode.system.is_none() && mode.leader.reads == Reads::Leader)
+            && scenario.experiment().load() == Load::None
+            && !has_read
+    }
+
+    /// "from" if a chosen node answers a read itself, and "via" if it may ask others.
+    fn way_of_reads(&self) -> &'static str {
+        let scenario = &self.stage.story.scenario;
+        let is_free = scenario.experiment().replication() == Replication::Leader
+            && scenario.modes().iter().all(|mode| mode.leader.reads == Reads::Any);
+        if is_free || self.can_free_reads() { "from" } else { "via" }
+    }
+
+    /// A client that the run doesn't have yet. `None` at the limit, and where it would change the past: some clients ping their
+    /// nodes from the start, or share a generated load, and a real system's timers depend on the number of actors.
+    fn new_client(&self) -> Option<ClientId> {
+        let (story, trace) = (&self.stage.story, self.stage.trace());
+        let is_ping =
+            |message: &Message| matches!(trace.actor(message.from), Actor::Client(_)) && message.op.is_none();
+        let is_idle = story.scenario.experiment().load() == Load::None && !trace.messages.iter().any(is_ping);
+        let number = |actor: &Actor| if let Actor::Client(id) = actor { id.0 } else { 0 };
+        let last = trace.actors.iter().map(number).fold(1, u32::max);
+        (is_idle && !story.scenario.has_system() && last < limit::SIM_CLIENTS).then_some(ClientId(last + 1))
+    }
+
+    /// A write of a new value to the followed key, and a read of it, each with its label.
+    fn requests(&self, options: RequestOptions) -> Option<[(String, Verb); 2]> {
         let trace = self.stage.trace();
         let key = self.stage.key.map_or("x", |key| trace.texts.get(key));
         let writes =
             || trace.operations.iter().filter(|op| op.kind.is_write() && Some(op.key) == self.stage.key);
-        let options = RequestOptions { client: Some(id).filter(|id| id.0 > 1), ..RequestOptions::default() };
         let numbers = writes().filter_map(|op| trace.texts.get(op.value?).parse::<u32>().ok());
         let value = match (numbers.max(), writes().count()) {
             (None, count @ 1..) => format!("v{}", count + 1),
             (last, _) => (u64::from(last.unwrap_or(0)) + 1).to_string(),
         };
-        let choices = Text::new(key).ok().zip(Text::new(&value).ok()).map(|(own_key, own_value)| {
-            let write = if writes().next_back().is_some_and(|op| op.kind == OpKind::Increment) {
-                self.choice(&format!("Increment {key}"), Verb::Increment(own_key.clone(), options))
-            } else {
-                self.choice(&format!("Write {key} = {value}"), Verb::Put(own_key.clone(), own_value, options))
-            };
-            vec![write, self.choice(&format!("Read {key}"), Verb::Get(own_key, options))]
-        });
-        Target::new(self.name(actor).into(), String::new(), choices.unwrap_or_default())
+        let (own_key, own_value) = Text::new(key).ok().zip(Text::new(&value).ok())?;
+        let write = if writes().next_back().is_some_and(|op| op.kind == OpKind::Increment) {
+            (format!("Increment {key}"), Verb::Increment(own_key.clone(), options))
+        } else {
+            (format!("Write {key} = {value}"), Verb::Put(own_key.clone(), own_value, options))
+        };
+        Some([write, (format!("Read {key}"), Verb::Get(own_key, options))])
     }
 }

@@ -8,7 +8,7 @@ use quorate_model::{
     protocol::multi_leader::Clock,
     trace::{ActorAt, OpAt, Standing, StorageKind, StoreReason},
 };
-use quorate_story::Point;
+use quorate_story::{Point, Story};
 
 /// `plain` is what the beat would say without the fact. `None` if the beat is only there for the fact.
 #[expect(clippy::too_many_lines, reason = "a table with one row for each point")]
@@ -171,7 +171,7 @@ fn loss(names: Names<'_>, write: OpAt, node: ActorAt, why: LossReason, winner: O
         (_, Some(winner)) => format!(
             "{node} keeps {}{}. {} is lost",
             names.request(winner),
-            timestamps(names, winner, write),
+            by_the_clock(names.0, winner, write),
             names.subject(write)
         ),
         (LossReason::LeaderLacks { .. }, _) => {
@@ -185,31 +185,41 @@ fn loss(names: Names<'_>, write: OpAt, node: ActorAt, why: LossReason, winner: O
     }
 }
 
-/// The timestamps of two writes, if they decided between them.
-fn timestamps(names: Names<'_>, winner: OpAt, loser: OpAt) -> String {
-    let (scenario, versions) = (&names.0.scenario, &names.0.trace().versions);
+/// The clock readings of two writes in µs, if the last write wins, and whether they are times.
+fn clocks(story: &Story, winner: OpAt, loser: OpAt) -> Option<([i64; 2], bool)> {
+    let (scenario, versions) = (&story.scenario, &story.trace().versions);
     let clock_us =
         |op| versions.iter().find(|(_, version)| version.op == op).map(|(_, version)| version.clock_us);
-    let (Some(later), Some(earlier), "lww") =
-        (clock_us(winner), clock_us(loser), scenario.setting(key::CONFLICT).as_str())
-    else {
-        return String::new();
-    };
+    let (later, earlier) =
+        clock_us(winner).zip(clock_us(loser)).filter(|_| scenario.setting(key::CONFLICT) == "lww")?;
     let counts_edits = scenario.experiment().traits().has_leader_per_dc
         && matches!(scenario.modes()[0].multi.clock, Clock::Edits | Clock::EditsThenTime);
     let is_time = earlier >= 0
         && !counts_edits
         && ["lamport", "hybrid", "none"].iter().all(|clock| scenario.setting(key::CLOCK) != *clock);
-    let time = |us: i64| instant(us.unsigned_abs() * 1_000);
-    match later.cmp(&earlier) {
-        std::cmp::Ordering::Greater if is_time => {
-            format!(": its timestamp, {}, beats {}", time(later), time(earlier))
-        }
-        std::cmp::Ordering::Greater => ": its timestamp is later".into(),
+    Some(([later, earlier], is_time))
+}
+
+/// The timestamps of the winner and the loser, if they are times and decided between the two.
+pub fn timestamps(story: &Story, winner: OpAt, loser: OpAt) -> Option<[String; 2]> {
+    let (readings @ [later, earlier], is_time) = clocks(story, winner, loser)?;
+    (is_time && later > earlier).then(|| readings.map(|us| instant(us.unsigned_abs() * 1_000)))
+}
+
+/// How the clocks decided between two writes. Empty if they didn't.
+fn by_the_clock(story: &Story, winner: OpAt, loser: OpAt) -> String {
+    if let Some([later, earlier]) = timestamps(story, winner, loser) {
+        return format!(": its timestamp, {later}, beats {earlier}");
+    }
+    match clocks(story, winner, loser) {
+        Some(([later, earlier], _)) if later > earlier => ": its timestamp is later".into(),
         // A clock that counts edits or seconds has more to compare than this number.
-        std::cmp::Ordering::Equal if scenario.has_system() && !is_time => String::new(),
-        std::cmp::Ordering::Equal => ": their timestamps tie".into(),
-        std::cmp::Ordering::Less => String::new(),
+        Some(([later, earlier], is_time))
+            if later == earlier && (is_time || !story.scenario.has_system()) =>
+        {
+            ": their timestamps tie".into()
+        }
+        _ => String::new(),
     }
 }
 

@@ -23,9 +23,11 @@ mod rule;
 mod second_key;
 mod sentences;
 mod stories;
+mod tags;
 
 pub use diagram::{Diagram, Scene, diagram, named as named_colour};
 pub use film::Shot;
+pub use finding::timestamps;
 pub use layout::MAX_ROWS;
 pub use mermaid::mermaid;
 pub use names::{request, value};
@@ -37,3 +39,4 @@ pub use quorate_story::{
 pub use rule::{Quote, quotes};
 pub use sentences::{given, line, sentence};
 pub use stories::{Setup, Stories, pins};
+pub use tags::{is_fault, tag};

@@ -79,10 +79,10 @@ pub(crate) fn clause(names: Names<'_>, Ruling { actor, decision, reason, .. }: R
         }
         Reason::Copies(tally) if tally.is_met() => format!("{it} had not committed it yet"),
         Reason::Copies(Tally { got, need, of }) => {
-            format!("{it} needed a majority, {need} of {of} servers, and had {}", only(got))
+            format!("{it} needed a majority, {need} of {of} nodes, and had {}", only(got))
         }
         Reason::StillLeads { tally: Tally { got, need, of }, has_lease } => format!(
-            "{it} {}needed {need} of {of} servers to confirm that it still led, and {} did",
+            "{it} {}needed {need} of {of} nodes to confirm that it still led, and {} did",
             if has_lease { "had no valid lease, so it " } else { "" },
             only(got)
         ),

@@ -263,7 +263,7 @@ impl Rule {
             Rule::Reading if self.own_levels(story).iter().all(Option::is_none) => (
                 "read",
                 match rules.reads {
-                    ReadMethod::Stale => Some("reads from any server"),
+                    ReadMethod::Stale => Some("reads from any node"),
                     ReadMethod::Lease => is_raft.then_some("reads that rely on a lease"),
                     ReadMethod::Leader => is_raft.then_some("reads that trust the leader"),
                     ReadMethod::Index => None,
@@ -417,7 +417,7 @@ pub(crate) fn caption(story: &Story) -> String {
         Some(server) => {
             let voters = server.log.membership().voters.len();
             let name = system.is_none().then(|| format!("{}: ", story.scenario.algorithm().name()));
-            Some(format!("{}{} of {voters} servers are a majority", name.unwrap_or_default(), voters / 2 + 1))
+            Some(format!("{}{} of {voters} nodes are a majority", name.unwrap_or_default(), voters / 2 + 1))
         }
         None if !story.played().has_one_leader() => {
             let conflict = story.scenario.modes()[0].quorum.conflict;

@@ -10,8 +10,8 @@ use quorate_model::{
     scenario::ClockOptions,
 };
 
-pub(super) const ANN: Paint = Paint::Hue(2);
-pub(super) const BEN: Paint = Paint::Hue(3);
+pub(super) const ANN: Paint = Paint::ValueEdge(2);
+pub(super) const BEN: Paint = Paint::ValueEdge(3);
 pub(super) const CLEO: Paint = Paint::Ink;
 
 /// Labels for the balance before and after Ann's payment.

@@ -137,7 +137,7 @@ impl Story {
             let fill = if matches!(effect, Effect::Refused | Effect::Skipped) {
                 Paint::Well
             } else {
-                Paint::Hue(2 + who as u8)
+                Paint::Value(2 + who as u8)
             };
             board.plate([lefts[who], y + 4.0, side, ROW - 8.0], fill);
             board.add(Ink::on(fill).centred((lefts[who] + side / 2.0, y + 22.0), &text));

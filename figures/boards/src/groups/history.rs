@@ -11,9 +11,12 @@ use crate::{
     picture::{Element, Paint, Path},
 };
 
-pub(super) const HEARTBEATS: Paint = Paint::Hue(2);
-const MESSAGES: [(Paint, &str); 3] =
-    [(HEARTBEATS, "heartbeats"), (Paint::Hue(3), "writes and logs"), (Paint::Hue(4), "elections")];
+pub(super) const HEARTBEATS: Paint = Paint::ValueEdge(2);
+const MESSAGES: [(Paint, &str); 3] = [
+    (HEARTBEATS, "heartbeats"),
+    (Paint::ValueEdge(3), "writes and logs"),
+    (Paint::ValueEdge(4), "elections"),
+];
 /// The minimum and maximum width for node names.
 const NAMES: [f64; 2] = [40.0, 64.0];
 

@@ -31,8 +31,8 @@ pub(super) fn words(cure: Cure) -> Words {
     match cure {
         Cure::Bigger => words(
             "bigger",
-            "a bigger server",
-            "Buy a server twice as big",
+            "a bigger node",
+            "Buy a node twice as big",
             "That may not be enough, and one day there is no bigger one.",
         ),
         Cure::Replicas(count) => words(
@@ -107,7 +107,7 @@ pub(super) fn verdict(story: &Story, step: &[CureEvent]) -> String {
         && step.iter().all(|event| !event.is_applied)
         && !matches!(effect, Effect::NodeLost | Effect::TooLate)
     {
-        return "There was no bigger server.".into();
+        return "There was no bigger node.".into();
     }
     let effect = match effect {
         Effect::NotNeeded => "wasn’t needed",

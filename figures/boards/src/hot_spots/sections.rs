@@ -108,7 +108,7 @@ fn chart(story: &Story, has_followers: bool, at_ns: u64, width: f64) -> Section 
     let axis = TimeAxis { left: 50.0, width: width - 52.0, until_ns: story.run.until_ns, at_ns };
     let (mut x, mut y) = (0.0, 0.0);
     for (hue, server) in (1..).zip(&shown) {
-        let (name, paint) = (&story.labels[*server], Paint::Hue(hue));
+        let (name, paint) = (&story.labels[*server], Paint::ValueEdge(hue));
         let wide = Ink::LABEL.width(name) + 12.0;
         (x, y) = if x + wide > width { (0.0, y + 24.0) } else { (x, y) };
         board.fill([x, y, wide, 20.0], paint);
@@ -125,7 +125,8 @@ fn chart(story: &Story, has_followers: bool, at_ns: u64, width: f64) -> Section 
                 .map(|sample| sample.nodes.get(*server).map_or(0.0, value))
                 .collect::<Vec<_>>()
         };
-        let series: Vec<(Paint, Vec<f64>)> = (1..).map(Paint::Hue).zip(shown.iter().map(values)).collect();
+        let series: Vec<(Paint, Vec<f64>)> =
+            (1..).map(Paint::ValueEdge).zip(shown.iter().map(values)).collect();
         board.add(Ink::LABEL.text((0.0, y + 20.0), title));
         axis.strip(
             &mut board,

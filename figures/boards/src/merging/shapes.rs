@@ -18,7 +18,7 @@ const TILE: (f64, f64) = (23.0, 30.0);
 const ITEM: f64 = 25.0;
 
 pub(super) const fn hue(replica: ReplicaId) -> Paint {
-    Paint::Hue(2 + replica.0 as u8)
+    Paint::Value(2 + replica.0 as u8)
 }
 
 /// One cell of the table. Each method draws below `y`, and moves `y` down.

@@ -95,8 +95,8 @@ impl Ink {
     /// The style for a label on a coloured shape.
     pub const fn on(fill: Paint) -> Ink {
         let paint = match fill {
-            Paint::Hue(hue) => Paint::OnHue(hue),
             Paint::Value(_) => Paint::OnValue,
+            Paint::ValueEdge(_) => Paint::OnLead,
             _ => Paint::Ink,
         };
         Ink { size: 13.0, is_bold: true, paint }
@@ -174,7 +174,9 @@ impl Board {
     /// Draws a filled rectangle, with an outline if the fill is not a hue.
     pub fn plate(&mut self, [x, y, width, height]: Area, fill: Paint) {
         let plate = Element::rect((x, y), (width.max(0.5), height.max(0.5))).with("fill", fill);
-        self.add(if matches!(fill, Paint::Hue(_)) { plate } else { plate.with("stroke", Paint::Edge) });
+        self.add(
+            plate.with("stroke", if matches!(fill, Paint::Value(_)) { fill.edge() } else { Paint::Edge }),
+        );
     }
 
     /// Draws a rectangle without an outline.

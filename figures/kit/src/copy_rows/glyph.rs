@@ -8,8 +8,8 @@ use crate::{
     picture::{Element, Paint, Path},
 };
 
-pub const COPY: Paint = Paint::Hue(1);
-pub const MOVED: Paint = Paint::Hue(4);
+pub const COPY: Paint = Paint::ValueEdge(1);
+pub const MOVED: Paint = Paint::ValueEdge(4);
 
 pub fn dot(at: Point, paint: Paint) -> Element {
     Element::disc(at, 7.0).with("fill", paint)
@@ -60,7 +60,7 @@ pub(super) fn counted(mark: Mark, count: usize, at: Point, down: Paint) -> Eleme
     let hollow =
         |paint| pill.clone().with("fill", Paint::Paper).with("stroke", paint).with("stroke-width", "1.6");
     let (pill, paint) = match mark {
-        Mark::Leader | Mark::Running => (pill.clone().with("fill", COPY), Paint::OnHue(1)),
+        Mark::Leader | Mark::Running => (pill.clone().with("fill", COPY), Paint::OnLead),
         Mark::Idle => (pill.clone().with("fill", Paint::Soft), Paint::Paper),
         Mark::Behind => (hollow(Paint::Warn), Paint::Warn),
         Mark::Down | Mark::Gone => (hollow(down), down),

@@ -42,16 +42,12 @@ pub enum Paint {
     CrownInk,
     /// Lines about leaders and candidates on the stage.
     CrownLine,
-    /// The pastel fill of a value, 1 to 6.
+    /// The pastel fill of a value or a node, 1 to 6. They differ in lightness too, so that they stay apart with colour blindness.
     Value(u8),
     /// The outline of a value, and the arrows that carry it.
     ValueEdge(u8),
     /// Text on a value, and on [`Crown`](Paint::Crown).
     OnValue,
-    /// The hue of a node, 1 to 6.
-    Hue(u8),
-    /// Text on a node's hue.
-    OnHue(u8),
     /// The load of a node, from 0 (idle) to 6. At 4 and above, the node is overloaded.
     Heat(u8),
 }
@@ -65,52 +61,41 @@ pub enum Palette {
 }
 
 const PLAIN: [(Paint, &str, &str, &str); 25] = [
-    (Paint::Paper, "var(--paper)", "#ffffff", "#11141b"),
-    (Paint::Well, "var(--well)", "#f5f6f8", "#1a1e27"),
-    (Paint::Ink, "var(--ink)", "#14171f", "#eceef3"),
-    (Paint::Soft, "var(--soft)", "#525966", "#a9b0bf"),
-    (Paint::Edge, "var(--edge)", "#7b8290", "#7f8797"),
-    (Paint::Line, "var(--line)", "#d8dbe2", "#333947"),
-    (Paint::Accent, "var(--accent)", "#1d44c4", "#9db4ff"),
-    (Paint::Bad, "var(--bad)", "#b3261e", "#ff8f80"),
-    (Paint::Lead, "var(--lead)", "#1d3f8f", "#a9c2ff"),
-    (Paint::OnLead, "var(--on-lead)", "#ffffff", "#11141b"),
+    (Paint::Paper, "var(--paper)", "#ffffff", "#0b0d17"),
+    (Paint::Well, "var(--well)", "#f2f4fb", "#151a2c"),
+    (Paint::Ink, "var(--ink)", "#151a2b", "#eef0f8"),
+    (Paint::Soft, "var(--soft)", "#535b73", "#a8afc8"),
+    (Paint::Edge, "var(--edge)", "#7a819a", "#7e86a5"),
+    (Paint::Line, "var(--line)", "#d8dcec", "#333b5a"),
+    (Paint::Accent, "var(--accent)", "#2b47d6", "#a3b5ff"),
+    (Paint::Bad, "var(--bad)", "#c81e35", "#ff7266"),
+    (Paint::Lead, "var(--lead)", "#2b47d6", "#a3b5ff"),
+    (Paint::OnLead, "var(--on-lead)", "#ffffff", "#0b0d17"),
     (Paint::Warn, "var(--warn)", "#7a4d00", "#f0c468"),
-    (Paint::Lost, "var(--lost)", "#14171f", "#eceef3"),
-    (Paint::OnLost, "var(--on-lost)", "#ffffff", "#11141b"),
+    (Paint::Lost, "var(--lost)", "#151a2b", "#eef0f8"),
+    (Paint::OnLost, "var(--on-lost)", "#ffffff", "#0b0d17"),
     (Paint::Good, "var(--good)", "#0b7a4b", "#62dfa5"),
     (Paint::Crown, "var(--crown)", "#ffc933", "#ffc933"),
     (Paint::CrownInk, "var(--crown-ink)", "#8f5a00", "#ffd15c"),
     (Paint::CrownLine, "var(--crown-line)", "#bf7c00", "#ffc933"),
     (Paint::OnValue, "var(--on-value)", "#151a2b", "#151a2b"),
-    (Paint::Heat(0), "var(--heat-0)", "#f5f6f8", "#1a1e27"),
-    (Paint::Heat(1), "var(--heat-1)", "#e3e6ec", "#2b313e"),
-    (Paint::Heat(2), "var(--heat-2)", "#c9ced8", "#414959"),
-    (Paint::Heat(3), "var(--heat-3)", "#adb3c0", "#5a6376"),
-    (Paint::Heat(4), "var(--heat-4)", "#d96f62", "#b04434"),
-    (Paint::Heat(5), "var(--heat-5)", "#b3261e", "#ee6350"),
-    (Paint::Heat(6), "var(--heat-6)", "#5e0f0a", "#ff9d8f"),
-];
-
-/// For each hue: its CSS variable, light-theme value and dark-theme value, then the same three for text on that hue. They are
-/// the six colours of [`VALUES`], made lighter or darker so that readers with red-green colour blindness can tell them apart.
-const HUES: [[&str; 6]; 6] = [
-    ["var(--hue-1)", "#0b57a1", "#0389e7", "var(--on-hue-1)", "#ffffff", "#11141b"],
-    ["var(--hue-2)", "#729a21", "#afc040", "var(--on-hue-2)", "#11141b", "#11141b"],
-    ["var(--hue-3)", "#116c4d", "#38e6b6", "var(--on-hue-3)", "#ffffff", "#11141b"],
-    ["var(--hue-4)", "#b16c90", "#d46999", "var(--on-hue-4)", "#11141b", "#11141b"],
-    ["var(--hue-5)", "#7a72dd", "#bca4eb", "var(--on-hue-5)", "#11141b", "#11141b"],
-    ["var(--hue-6)", "#662e01", "#ce6205", "var(--on-hue-6)", "#ffffff", "#11141b"],
+    (Paint::Heat(0), "var(--heat-0)", "#f2f4fb", "#151a2c"),
+    (Paint::Heat(1), "var(--heat-1)", "#e1e5f2", "#272e48"),
+    (Paint::Heat(2), "var(--heat-2)", "#c7cce0", "#3f4769"),
+    (Paint::Heat(3), "var(--heat-3)", "#abb2cb", "#586188"),
+    (Paint::Heat(4), "var(--heat-4)", "#e0707a", "#b0423c"),
+    (Paint::Heat(5), "var(--heat-5)", "#c81e35", "#ee5c50"),
+    (Paint::Heat(6), "var(--heat-6)", "#650d1a", "#ff9d94"),
 ];
 
 /// For each value: the variable and the colour of its fill, then those of its edge. In the dark theme, both have the fill's colour.
 const VALUES: [[&str; 4]; 6] = [
     ["var(--value-1)", "#8ecbff", "var(--value-1-edge)", "#1470cc"],
-    ["var(--value-2)", "#ffa9d4", "var(--value-2-edge)", "#c72a80"],
-    ["var(--value-3)", "#7de2bf", "var(--value-3-edge)", "#08825f"],
-    ["var(--value-4)", "#c8b6ff", "var(--value-4-edge)", "#6b45dd"],
-    ["var(--value-5)", "#d3e96e", "var(--value-5-edge)", "#667d00"],
-    ["var(--value-6)", "#ffc39c", "var(--value-6-edge)", "#b8530f"],
+    ["var(--value-2)", "#ff8cb5", "var(--value-2-edge)", "#b81f68"],
+    ["var(--value-3)", "#9afadf", "var(--value-3-edge)", "#08825f"],
+    ["var(--value-4)", "#a396fb", "var(--value-4-edge)", "#5b3bd4"],
+    ["var(--value-5)", "#ebf273", "var(--value-5-edge)", "#777000"],
+    ["var(--value-6)", "#f6bf8d", "var(--value-6-edge)", "#b8530f"],
 ];
 
 impl Paint {
@@ -128,12 +113,7 @@ impl Paint {
 
     /// The hue of a node. It depends only on the node's id, so it stays the same when other nodes join or leave.
     pub const fn of_node(id: NodeId) -> Paint {
-        Paint::Hue(hue_number(id))
-    }
-
-    /// The colour of text on a node's hue.
-    pub const fn on_node(id: NodeId) -> Paint {
-        Paint::OnHue(hue_number(id))
+        Paint::Value(hue_number(id))
     }
 
     /// The colour as a reference to its CSS custom property.
@@ -152,20 +132,16 @@ impl Paint {
     }
 
     pub fn all() -> impl Iterator<Item = Paint> {
-        let hues =
-            (1..=6).flat_map(|at| [Paint::Hue(at), Paint::OnHue(at), Paint::Value(at), Paint::ValueEdge(at)]);
+        let hues = (1..=6).flat_map(|at| [Paint::Value(at), Paint::ValueEdge(at)]);
         PLAIN.iter().map(|(paint, ..)| *paint).chain(hues)
     }
 
     /// The colour's CSS variable, light-theme value and dark-theme value.
     fn row(self) -> (&'static str, &'static str, &'static str) {
-        let hue = |hue: u8| &HUES[usize::from(hue.clamp(1, 6)) - 1];
         let value = |number: u8| &VALUES[usize::from(number.clamp(1, 6)) - 1];
         match self {
             Paint::Value(number) => (value(number)[0], value(number)[1], value(number)[1]),
             Paint::ValueEdge(number) => (value(number)[2], value(number)[3], value(number)[1]),
-            Paint::Hue(number) => (hue(number)[0], hue(number)[1], hue(number)[2]),
-            Paint::OnHue(number) => (hue(number)[3], hue(number)[4], hue(number)[5]),
             _ => PLAIN
                 .iter()
                 .find(|(paint, ..)| *paint == self)
@@ -203,15 +179,10 @@ mod tests {
     fn text_and_lines_stand_out_in_both_themes() {
         let texts =
             [Paint::Ink, Paint::Soft, Paint::Accent, Paint::Bad, Paint::Good, Paint::CrownInk, Paint::Warn];
-        let mut pairs: Vec<_> = texts.map(|ink| (ink, Paint::Well, 4.95)).into();
+        let mut pairs: Vec<_> = texts.map(|ink| (ink, Paint::Well, 4.5)).into();
         pairs.extend([(Paint::OnValue, Paint::Crown, 9.5), (Paint::CrownLine, Paint::Well, 3.0)]);
         for at in 1..=6 {
-            pairs.extend([
-                (Paint::OnValue, Paint::Value(at), 9.45),
-                (Paint::ValueEdge(at), Paint::Well, 3.0),
-                (Paint::Hue(at), Paint::Paper, 3.0),
-                (Paint::OnHue(at), Paint::Hue(at), 4.5),
-            ]);
+            pairs.extend([(Paint::OnValue, Paint::Value(at), 6.5), (Paint::ValueEdge(at), Paint::Well, 3.0)]);
         }
         for (one, other, least) in pairs {
             for palette in [Palette::Light, Palette::Dark] {

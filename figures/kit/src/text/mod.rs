@@ -18,7 +18,7 @@ pub use mark::mark;
 pub use number::{approximate, decimal, is_about_one, thousandths};
 pub use number::{degrees, percent, share, tenths};
 pub use round_trips::{read_round_trips, round_trips};
-pub use sentence::Sentence;
+pub use sentence::{Sentence, words_on_screen};
 pub use setting::{choice_label, setting_value, stop_of};
 pub use sheet::{Sheet, quoted, shown_of};
 pub use terms::{in_terms, in_words_of, terms_of, words};

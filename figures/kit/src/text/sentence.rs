@@ -11,6 +11,11 @@ use core::fmt;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sentence(String);
 
+/// The words that the eye meets in a text. A number and its unit are two, and a sign is none.
+pub fn words_on_screen(text: &str) -> usize {
+    text.split(char::is_whitespace).filter(|word| word.contains(char::is_alphanumeric)).count()
+}
+
 impl Sentence {
     pub const fn is_empty(&self) -> bool {
         self.0.is_empty()

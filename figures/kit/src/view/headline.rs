@@ -12,6 +12,8 @@ pub const MAX_WORDS: usize = 22;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Headline {
     pub title: Sentence,
+    /// The end of the title that names its harm, for a page that colours it. Empty if there is none.
+    pub harm: String,
     /// The text below the headline. May be empty. Until it is [`shortened`](Self::shortened), it has everything.
     pub second: Sentence,
     /// The rest, for "Why".
@@ -74,6 +76,26 @@ impl Headline {
             }
         }
         lines
+    }
+
+    /// Marks the title as harm from the first of these words on.
+    #[must_use]
+    pub fn harming_from(self, words: &[&str]) -> Self {
+        let title = self.title.to_string();
+        let start = words.iter().filter_map(|words| title.find(words)).min();
+        Headline { harm: start.map(|start| title[start..].into()).unwrap_or_default(), ..self }
+    }
+
+    /// The text below the headline, with as many of its sentences as have at most this many words.
+    pub fn second_within(&self, most_words: usize) -> Sentence {
+        let longer = self.second.split().into_iter().scan(Sentence::default(), |so_far, next| {
+            *so_far = so_far.clone().then(next);
+            Some(so_far.clone())
+        });
+        longer
+            .take_while(|text| crate::text::words_on_screen(&text.to_string()) <= most_words)
+            .last()
+            .unwrap_or_default()
     }
 
     /// Adds a note, which stays below the headline if there is room.

@@ -44,8 +44,10 @@ impl ControlGroup {
 pub enum BarItem {
     /// Words between two controls, with their spaces.
     Words(String),
-    /// The menu of views. If a sentence has none, it begins with it.
+    /// The menu of views.
     Kind,
+    /// Ends the sentence. The lists after it are only among the settings.
+    More,
     /// The button "Compare".
     Compare(Comparing),
     /// The control for a setting, identified by its key in the settings table.

@@ -14,7 +14,7 @@ use quorate_model::{
 use std::rc::Rc;
 
 /// Switches between this picture and the view's own. An address only names the one that isn't usual for its scenario.
-pub(crate) fn toggle(scenario: &Scenario) -> Choice {
+pub fn toggle(scenario: &Scenario) -> Choice {
     let is_on = !scenario.is_drawn_as_keys();
     let (label, value) = match (is_on, scenario.shows_ring()) {
         (true, _) => ("Show keys", "on"),
@@ -28,7 +28,7 @@ pub(crate) fn toggle(scenario: &Scenario) -> Choice {
     )
 }
 
-/// "Keys: 4 nodes share them by hash mod N, with 1 copy"
+/// "4 nodes share them by hash mod N, with 1 copy"
 pub(crate) fn bar(scenario: &Scenario) -> Vec<BarItem> {
     let (now, words) = (scenario.now(), BarItem::words);
     let schemes =
@@ -50,8 +50,6 @@ pub(crate) fn bar(scenario: &Scenario) -> Vec<BarItem> {
         Choice::new(format!("− Remove {}", short(&now.name(node.id))), [Edit::RemoveNode(node.id)])
     });
     let items = [
-        BarItem::Kind,
-        words(": "),
         node_count(now, 1, ["node", "nodes"]),
         words(" share them by "),
         BarItem::list("Partitioning", chosen, schemes.map(replay).into()),

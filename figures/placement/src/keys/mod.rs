@@ -6,8 +6,8 @@ mod columns;
 mod picture;
 mod text;
 
-pub use bar::target;
-pub(crate) use bar::{bar, controls, suggestions, toggle};
+pub(crate) use bar::{bar, controls, suggestions};
+pub use bar::{target, toggle};
 
 use crate::{
     Shared,

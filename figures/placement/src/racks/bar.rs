@@ -108,12 +108,9 @@ pub(super) fn bar(run: &Run) -> Vec<BarItem> {
         [each] => words(&several(each as u32, "copy", "copies")),
         _ => words("its copies"),
     };
-    let mut items =
-        vec![BarItem::Kind, words(": "), system(cluster), words(" keeps "), copies, words(" on ")];
+    let mut items = vec![system(cluster), words(" keeps "), copies, words(" on ")];
     items.extend([node_count(cluster, least, node), words(" in "), racks(cluster)]);
-    let need = if is_kafka(cluster) { ". Writes need " } else { ". Requests need " };
-    items.extend(level_list::list(run).into_iter().flat_map(|level| [words(need), level]));
-    items.push(words("."));
+    items.extend([BarItem::More].into_iter().chain(level_list::list(run)));
     let compare = Edit::Compare(scenario.other().is_none().then(|| other_placement(cluster)));
     items.push(BarItem::Compare(
         if scenario.other().is_some() { Comparing::Stop } else { Comparing::Start }(vec![compare]),
@@ -308,7 +305,7 @@ mod tests {
         let wording = |item: BarItem| match item {
             BarItem::Words(words) => words,
             BarItem::List { chosen, choices, .. } => format!("[{}]", choices[chosen].label),
-            BarItem::Kind => "[racks]".into(),
+            BarItem::More => " | ".into(),
             _ => String::new(),
         };
         bar(&Run::new(parse(address).scenario)).into_iter().map(wording).collect()
@@ -319,15 +316,15 @@ mod tests {
         for (address, expected) in [
             (
                 "v=1&s=kafka-racks",
-                "[racks]: [Kafka] keeps [3 copies] on [6 brokers] in [3 racks]. Writes need [2 in sync (acks=all)].",
+                "[Kafka] keeps [3 copies] on [6 brokers] in [3 racks] | [2 in sync (acks=all)]",
             ),
             (
                 "v=1&s=two-dcs",
-                "[racks]: [Cassandra] keeps [2 + 1 copies] on [12 nodes] in [6 racks, 2 data centres]. Requests need [2 copies (QUORUM)].",
+                "[Cassandra] keeps [2 + 1 copies] on [12 nodes] in [6 racks, 2 data centres] | [2 copies (QUORUM)]",
             ),
             (
                 "v=1&s=read-all",
-                "[racks]: [Cassandra] keeps [3 copies] on [9 nodes] in [3 racks]. Requests need [ALL for reads, QUORUM for writes].",
+                "[Cassandra] keeps [3 copies] on [9 nodes] in [3 racks] | [ALL for reads, QUORUM for writes]",
             ),
         ] {
             assert_eq!(sentence(address), expected, "{address}");

@@ -80,8 +80,9 @@ pub static VIEW: View = View {
 
 fn headline(results: &Results) -> Headline {
     let run = &results.run;
-    Keys::shared(results)
-        .map_or_else(|| Headline::new(text::headline(run), text::second(run)), |keys| keys.headline(run))
+    let of_racks =
+        || Headline { harm: text::harm(run), ..Headline::new(text::headline(run), text::second(run)) };
+    Keys::shared(results).map_or_else(of_racks, |keys| keys.headline(run))
 }
 
 fn controls(scenario: &Scenario) -> Vec<ControlGroup> {

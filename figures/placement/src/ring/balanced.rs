@@ -35,19 +35,6 @@ pub fn shares(run: &Run) -> Vec<NodeOwnership> {
     stored(run).map_or_else(|| run.ownership(), <[_]>::to_vec)
 }
 
-/// The shares in one line, for a screen without room for their chart. Of many nodes it has the smallest and the largest.
-pub fn share_line(run: &Run) -> String {
-    let (all, verb) = (shares(run), if shows_copies(run) { "Stores" } else { "Owns" });
-    let each =
-        all.iter().filter_map(|node| Some(format!("{}\u{a0}{}", name(run, node.id), share(node.now?))));
-    let line = each.take(9).collect::<Vec<_>>().join(", ");
-    match range(all.iter().map(|node| node.now)) {
-        Some(_) if line.chars().count() <= 90 && all.len() <= 8 => format!("{verb}: {line}"),
-        Some([least, most]) => format!("{verb}: {least} to {most} per node"),
-        None => String::new(),
-    }
-}
-
 /// The smallest and the largest share: `["49.0%", "52.1%"]`. `None` if there are no shares.
 fn range(shares: impl Iterator<Item = Option<Share>> + Clone) -> Option<[String; 2]> {
     let least = shares.clone().flatten().min_by_key(|share| share.num)?;

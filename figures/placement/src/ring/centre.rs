@@ -28,7 +28,7 @@ pub fn centre(run: &Run, lit: Option<Part>, geometry: &Geometry) -> Element {
 
 /// The band with the ranges of one node in colour and the others in grey.
 fn spotlight(run: &Run, id: NodeId, range: Option<usize>, geometry: &Geometry) -> Element {
-    let hue = Hues::of(run).hue(id).unwrap_or(Paint::Hue(1));
+    let hue = Hues::of(run).hue(id).unwrap_or(Paint::Value(1));
     let hoop = geometry.sector(Path::default(), geometry.band, 0.0, 1.0);
     let mut layer = Element::group().child(Element::path(hoop.0, Paint::Line)).child(band::ranges_of(
         run.ring(),

@@ -28,7 +28,7 @@ impl Hues {
         if self.all {
             return Some(Paint::of_node(id));
         }
-        (self.only == Some(id)).then_some(Paint::Hue(4))
+        (self.only == Some(id)).then_some(Paint::Value(4))
     }
 
     /// The hue of a node, or a neutral grey.

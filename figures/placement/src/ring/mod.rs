@@ -35,7 +35,7 @@ mod turn;
 mod view;
 mod why;
 pub(crate) use balanced::balance as stored_balance;
-pub use balanced::{share_line, shares, shares_title, shows_copies};
+pub use balanced::{shares, shares_title, shows_copies};
 pub use caption::{
     Centre, about_change, about_node, expected, moved_description, moved_to, range_label, ring_caption,
     ring_description, ring_title, skipped, taken_from, token_number, walk_heading, walk_rule, walk_title,

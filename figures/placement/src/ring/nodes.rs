@@ -40,7 +40,7 @@ pub(super) fn discs(run: &Run, geometry: &Geometry) -> Element {
         });
         let ink = match hue {
             _ if is_down => Paint::Ink,
-            Some(_) => Paint::on_node(id),
+            Some(_) => Paint::OnValue,
             None => Paint::Paper,
         };
         let slit = hues.is_for_all() && has_slit(id);

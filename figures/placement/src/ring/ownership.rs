@@ -166,7 +166,7 @@ fn chip(root: &Root<'_>, name: &str, id: NodeId, hue: Option<Paint>, middle: i32
     if hue.is_some() && has_slit(id) {
         root.draw(&Circle::new((13, middle), 9, outlined(Paint::Paper, Stroke::Solid)))?;
     }
-    let letter = if hue.is_some() { Paint::on_node(id) } else { Paint::Paper };
+    let letter = if hue.is_some() { Paint::OnValue } else { Paint::Paper };
     draw_text(root, mark, (13, middle), text(13.0, letter, HPos::Center, true))
 }
 

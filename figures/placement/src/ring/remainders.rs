@@ -90,7 +90,7 @@ impl Tiles<'_> {
         let (x, width) = (self.pitch * (value - self.values.start) as f64, self.pitch - GAP);
         let middle = x + width / 2.0;
         let hue = self.hues.hue(id);
-        let ink = if hue.is_some() { Paint::on_node(id) } else { Paint::Paper };
+        let ink = if hue.is_some() { Paint::OnValue } else { Paint::Paper };
         let square = Element::rect((x + 1.0, y + 1.0), (width - 2.0, HEIGHT - 2.0))
             .with("rx", "3")
             .with("fill", hue.unwrap_or(Paint::Soft));

@@ -155,7 +155,7 @@ impl Strip<'_> {
             let mark = text::mark(&text::name(self.run, id));
             if to - from > 14.0 + 9.0 * mark.len() as f64 {
                 let paint =
-                    if hue.is_some() && self.hues.is_for_all() { Paint::on_node(id) } else { Paint::Paper };
+                    if hue.is_some() && self.hues.is_for_all() { Paint::OnValue } else { Paint::Paper };
                 layer = layer.child(
                     Element::text(f64::midpoint(from, to), BAND.0 + 22.0, mark)
                         .with("font-size", "16")

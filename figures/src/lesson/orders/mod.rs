@@ -68,7 +68,7 @@ fn draw_server(server: &Server, server_box: &ServerBox) -> Vec<Element> {
 }
 
 fn draw_frame(server: &Server, area: Area) -> Element {
-    let stroke = if server.has_crashed() { Paint::Bad } else { Paint::of_node(server.id) };
+    let stroke = if server.has_crashed() { Paint::Bad } else { Paint::of_node(server.id).edge() };
     let dashes = if server.has_crashed() { DASHED } else { SOLID };
     draw_rectangle(area)
         .with("rx", BOX_CORNER_RADIUS)
@@ -81,7 +81,7 @@ fn draw_frame(server: &Server, area: Area) -> Element {
 /// A highlighted card has its server's colour, and any other is grey. The cards of a crashed server are struck through.
 fn draw_card(card: &Card, server: &Server, area: Area) -> Element {
     let fill = if card.is_highlighted { Paint::of_node(server.id) } else { Paint::Line };
-    let ink = if card.is_highlighted { Paint::on_node(server.id) } else { Paint::Ink };
+    let ink = if card.is_highlighted { Paint::OnValue } else { Paint::Ink };
     let label = draw_text(layout::card_label_middle(area), &short_key(card.key), ink);
     Element::group()
         .child(draw_rectangle(area).with("rx", CARD_CORNER_RADIUS).with("fill", fill))

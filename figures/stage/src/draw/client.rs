@@ -14,7 +14,7 @@ use quorate_model::trace::{
     OpAt, OpKind, Outcome,
     journal::{Note, Timer},
 };
-use quorate_story_figure::{Point, request};
+use quorate_story_figure::{BeatKind, Point, request};
 
 /// A request that takes this many hops is a wait.
 const WAIT_HOPS: u64 = 30;
@@ -70,8 +70,20 @@ impl Canvas<'_> {
         let cue = self.current_cue();
         let of_fact = self.stage.story.fact.point.requests().filter(|_| cue.is_some_and(crate::Cue::is_fact));
         let mut told = cue.and_then(|cue| cue.row.beat.request()).into_iter().chain(of_fact);
-        let told = told.find(|op| begun.get(op.at()).is_some_and(|op| op.client == client));
+        // An earlier request would hide what became of the last one, so it has to be what the row is about.
+        let is_subject = |op: OpAt| {
+            let is_ending = cue.is_some_and(|cue| {
+                matches!(cue.row.beat.kind, BeatKind::Request(own) | BeatKind::Ends { request: own, .. } if own == op)
+            });
+            is_ending || self.stage.lost_ns(op, self.at_ns).is_some() || self.is_stale(op)
+        };
+        let told =
+            told.find(|op| begun.get(op.at()).is_some_and(|op| op.client == client) && is_subject(*op));
         told.or_else(|| begun.iter().rposition(|op| op.client == client).map(|at| OpAt(at as u32)))
+    }
+
+    fn is_stale(&self, request: OpAt) -> bool {
+        matches!(self.stage.story.fact.point, Point::StaleRead { read, .. } if read == request)
     }
 
     /// The words for a request, the longest first.
@@ -82,7 +94,7 @@ impl Canvas<'_> {
             let (waited_ns, look) =
                 (self.at_ns - op.start_ns, Look { edge: Paint::Line, ..Look::plain(Paint::Soft) });
             if waited_ns < WAIT_HOPS * stage.pace.hop_ns {
-                return (own(&[if op.kind.is_write() { "writing" } else { "reading" }]), look);
+                return (own(&[if op.kind.is_write() { "writing" } else { "reading" }, "waits"]), look);
             }
             let end_of = |note| match note {
                 Note::Timer { kind: Timer::Request(own), until_ns } if own == at => Some(until_ns),
@@ -101,28 +113,28 @@ impl Canvas<'_> {
         }
         match (op.outcome, op.kind) {
             (Outcome::Fail, _) => (own(&["got an error", "error"]), Look::ALARM),
-            (Outcome::Unknown, OpKind::Get) => (own(&["no answer", "no reply"]), Look::ALARM),
-            (Outcome::Unknown, _) => (own(&["no “ok”"]), Look::ALARM),
+            (Outcome::Unknown, OpKind::Get) => (own(&["no answer", "no reply", "timeout"]), Look::ALARM),
+            (Outcome::Unknown, _) => (own(&["no “ok”", "no ok"]), Look::ALARM),
             (_, OpKind::Get) => {
                 let found = op.result.map_or("nothing", |it| stage.trace().texts.get(it));
                 let write = op.result.and_then(|it| write_of(stage.trace(), op.key, it, self.at_ns));
                 let look = write.map_or(Look::plain(Paint::Ink), |it| Look::of_value(self.colour(it)));
-                let is_stale = matches!(stage.story.fact.point, Point::StaleRead { read, .. } if read == at);
+                let is_stale = self.is_stale(at);
                 let stale = is_stale.then(|| format!("stale: {found}"));
                 (
                     stale.into_iter().chain([format!("got {found}"), found.into()]).collect(),
                     if is_stale { Look::ALARM } else { look },
                 )
             }
-            _ if !op.matched => (own(&["got “no”"]), Look::plain(Paint::Ink)),
+            _ if !op.matched => (own(&["got “no”", "“no”"]), Look::plain(Paint::Ink)),
             _ if stage.lost_ns(at, self.at_ns).is_some() => {
-                (own(&["“ok”, but lost", "ok, but lost", "ok, lost"]), Look::ALARM)
+                (own(&["“ok”, but lost", "ok, but lost", "ok, lost", "lost"]), Look::ALARM)
             }
             _ => (
                 (op.kind == OpKind::Put)
                     .then(|| format!("{} ok", request(stage.trace(), at)))
                     .into_iter()
-                    .chain(own(&["got “ok”"]))
+                    .chain(own(&["got “ok”", "“ok”"]))
                     .collect(),
                 Look::plain(Paint::Good),
             ),

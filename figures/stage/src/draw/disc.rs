@@ -3,8 +3,8 @@
 use super::{
     Canvas, Layer,
     shapes::{
-        Look, PILL_HEIGHT, bold, cross, dashed, disc, ease, faded, line, outlined, pill, pill_width, ring,
-        spring, text,
+        Look, PILL_HEIGHT, bold, cross, dashed, disc, ease, faded, halo, line, outlined, pill, pill_width,
+        ring, spring, text,
     },
 };
 use crate::{
@@ -15,8 +15,13 @@ use crate::{
     run::Server,
 };
 use quorate_kit::picture::{Element, Paint, Path, text_width};
-use quorate_model::trace::{Running, Standing};
+use quorate_model::trace::{OpAt, OpKind, Running, Standing};
 use quorate_story_figure::value;
+
+/// The write that a running server has, if it has applied none. It fills the disc faintly, which would otherwise look empty.
+fn received(server: &Server) -> Option<OpAt> {
+    server.pending.filter(|_| server.values.is_empty() && server.running == Running::On)
+}
 
 impl Canvas<'_> {
     pub(super) fn disc(&mut self, member: usize, server: &Server) {
@@ -51,15 +56,26 @@ impl Canvas<'_> {
             let fill = Element::group().child(disc((x, y), radius * flood, colour)).children(sibling);
             group = group.child(faded(fill, if is_live { 1.0 } else { 0.25 }));
             if is_live {
-                let halos = [1.3, 1.55, 1.85]
-                    .map(|size| disc(centre, radius * size, colour).with("fill-opacity", 0.085 * flood));
-                self.add_own(Layer::Glow, member, "glow", Element::group().children(halos));
+                self.add_own(Layer::Glow, member, "glow", faded(halo(centre, radius, colour), flood));
             }
             self.ripple(centre, radius, changed_ns, colour.edge());
         }
-        let edge = if is_down { Paint::Bad } else { colours.first().map_or(Paint::Edge, |it| it.edge()) };
-        group = group.child(dashed(ring((x, y), radius, edge, 2.0), (!is_live).then_some("5 6")));
-        let ink = if is_live && !colours.is_empty() { Paint::OnValue } else { Paint::Soft };
+        let received = received(server).map(|write| self.colour(write));
+        group = group.children(received.map(|colour| faded(disc((x, y), radius, colour), 0.3)));
+        let edge = if is_down {
+            Paint::Bad
+        } else {
+            colours.first().copied().or(received).map_or(Paint::Edge, Paint::edge)
+        };
+        group = group.child(dashed(
+            ring((x, y), radius, edge, 2.0),
+            (!is_live || received.is_some()).then_some("5 6"),
+        ));
+        let ink = match received {
+            Some(_) => Paint::Ink,
+            None if is_live && !colours.is_empty() => Paint::OnValue,
+            None => Paint::Soft,
+        };
         let (words, bottom) = self.value_words(server, (x, y), radius, ink, is_down);
         self.add_own(Layer::Cast, member, "disc", group.child(words));
         self.ripple(centre, radius, life_ns, if is_live { Paint::Good } else { Paint::Bad });
@@ -98,9 +114,11 @@ impl Canvas<'_> {
         is_down: bool,
     ) -> (Element, f64) {
         let (trace, inner) = (self.stage.trace(), 2.0 * radius - 5.0);
-        let own = server.own_value.map(|it| vec![trace.texts.get(it).to_owned()]);
+        let own = server.own_value.clone().map(|value| vec![value]);
         let values: Vec<String> =
             own.unwrap_or_else(|| server.values.iter().map(|write| value(trace, *write)).collect());
+        let (values, class) =
+            received(server).map_or((values, "value"), |write| (vec![self.change(write)], "received"));
         let (lines, size) = match &values[..] {
             [] if is_down => return (cross((x, y), 0.3 * radius, Paint::Bad, 4.0), 0.0),
             [] => (Vec::new(), 18.0),
@@ -133,7 +151,7 @@ impl Canvas<'_> {
         );
         let top = middle - pitch * (lines.len().max(1) - 1) as f64 / 2.0;
         let words = lines.iter().zip(0..).map(|(words, row)| {
-            bold(text((x, top + pitch * f64::from(row)), words, size, ink)).with("class", "value")
+            bold(text((x, top + pitch * f64::from(row)), words, size, ink)).with("class", class)
         });
         let dash = lines
             .is_empty()
@@ -145,16 +163,31 @@ impl Canvas<'_> {
         (group, if widest(&lines, size) > 0.0 { 2.0 * middle - top - y + size / 2.0 } else { 0.0 })
     }
 
+    /// The value of a write that isn't applied. An increment has none yet.
+    fn change(&self, write: OpAt) -> String {
+        let trace = self.stage.trace();
+        if trace.operation(write).kind == OpKind::Increment { "+1".into() } else { value(trace, write) }
+    }
+
     /// The chip at the lower right of a disc: a value that is lost, or that is received but not applied.
     fn chip(&mut self, member: usize, server: &Server, words_bottom: f64) {
         let spot = &self.layout.spots[member];
         let lost_ns = |write: &_| self.stage.lost_ns(*write, self.at_ns);
-        let room = spot.cell.width() - 14.0;
+        let (room, loser) = (spot.cell.width() - 14.0, self.loser_at(member));
         let (words, look, since_ns) = match (server.values.iter().find_map(lost_ns), server.pending) {
+            _ if let Some(write) = loser => (
+                shortened(&self.change(write), room),
+                Look::struck(self.colour(write)),
+                self.stage.story.fact.at_ns,
+            ),
             (Some(ns), _) if server.values.iter().all(|it| lost_ns(it).is_some()) => {
                 ("lost".into(), Look::ALARM, ns)
             }
-            (_, Some(write)) => match (value(self.stage.trace(), write), lost_ns(&write)) {
+            (_, Some(write)) => match (self.change(write), lost_ns(&write)) {
+                (_, Some(ns)) if received(server).is_some() => ("lost".into(), Look::ALARM, ns),
+                (_, None) if received(server).is_some() => {
+                    ("received".into(), Look::pending(self.colour(write)), 0)
+                }
                 (words, Some(ns)) => (format!("{} lost", shortened(&words, room - 32.0)), Look::ALARM, ns),
                 (words, None) => (shortened(&words, room), Look::pending(self.colour(write)), 0),
             },

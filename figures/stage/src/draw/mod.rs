@@ -3,13 +3,17 @@
 mod client;
 mod count;
 mod disc;
+mod hint;
 mod links;
+mod loser;
 mod marks;
 mod messages;
 mod miniature;
 mod server;
 mod shapes;
 mod words;
+
+pub use words::Subtitle;
 
 use crate::{
     Cue, Layout, Playhead, Stage,
@@ -71,12 +75,15 @@ impl Stage {
         Canvas::new(self, layout, playhead, Motion::of(playhead)).picture()
     }
 
-    /// Everything that lies on the ground. With a lane, it ends with the marks that readers press, and `has_play` adds a button.
-    pub fn frame(&self, layout: &Layout, playhead: Playhead, lane: Option<u8>, has_play: bool) -> Element {
+    /// Everything that lies on the ground. With a lane, it ends with the marks that readers press. `invites` adds a button
+    /// that starts the play, or a hint if the layout is bare.
+    pub fn frame(&self, layout: &Layout, playhead: Playhead, lane: Option<u8>, invites: bool) -> Element {
         let mut canvas = Canvas::new(self, layout, playhead, Motion::of(playhead));
-        let marks = canvas.marks(lane, has_play);
+        let has_play = invites && !layout.is_bare;
+        let (marks, drawn) = (canvas.marks(lane, has_play), canvas.finish(has_play));
+        let hint = (invites && layout.is_bare && lane.is_some()).then(|| canvas.hint()).flatten();
         Element::group()
-            .child(canvas.finish(has_play).with("pointer-events", "none").with("aria-hidden", "true"))
+            .child(drawn.children(hint).with("pointer-events", "none").with("aria-hidden", "true"))
             .child(marks)
     }
 
@@ -101,10 +108,13 @@ impl Layout {
         let (field, (width, height)) = (self.field, self.size);
         let rows = (0..(field.height() / PITCH) as u32).map(|row| field.top + PITCH * (f64::from(row) + 0.5));
         let dots = rows.fold(Path::default(), |path, y| path.to((PITCH / 2.0, y)).line((width, y)));
+        let floor = [
+            slab((width / 2.0, height / 2.0), self.size, 16.0, Paint::Well),
+            faded(line(dots, Paint::Line, 2.2).with("stroke-dasharray", "0.01 22"), 0.7),
+        ];
         let mut ground = Element::group()
             .with("stroke-linecap", "round")
-            .child(slab((width / 2.0, height / 2.0), self.size, 12.0, Paint::Well))
-            .child(faded(line(dots, Paint::Line, 2.2).with("stroke-dasharray", "0.01 22"), 0.7));
+            .children(floor.into_iter().filter(|_| !self.is_bare));
         for plate in &self.plates {
             let area = plate.area;
             let name = plate.name.iter().zip(0..).map(|(words, row)| {
@@ -175,7 +185,9 @@ impl<'a> Canvas<'a> {
         (0..members.len()).for_each(|at| self.count(at));
         self.messages();
         self.link_notes();
-        self.words(has_play);
+        if !self.layout.is_bare {
+            self.words(has_play);
+        }
         let layers = self.layers.iter_mut().map(|layer| Element::group().children(core::mem::take(layer)));
         Element::group().with("stroke-linecap", "round").with("stroke-linejoin", "round").children(layers)
     }

@@ -273,12 +273,14 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// The end of a log, or else chips for other keys and for a hint.
+    /// The timestamps of a conflict, the end of a log, or else chips for other keys and for a hint.
     fn strip(&mut self, member: usize, server: &Server) {
         let (spot, stage) = (&self.layout.spots[member], self.stage);
         let (x, y) = (spot.centre.0, spot.status_y() + 21.0);
         let (mut strip, mut width) = (Element::group(), 0.0);
-        if stage.story.played().logged_partition() == Some(stage.story.partition)
+        if let Some(timestamps) = self.timestamps(member, (x, y)).filter(|_| stage.cast.has_strip) {
+            (strip, width) = timestamps;
+        } else if stage.story.played().logged_partition() == Some(stage.story.partition)
             && server.trouble != Some(Trouble::NoCopy)
         {
             let digits = server.log.iter().map(|it| small_width(&it.term.to_string())).fold(0.0, f64::max);

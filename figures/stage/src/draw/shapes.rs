@@ -103,24 +103,30 @@ pub(super) struct Look {
     pub(super) ink: Paint,
     pub(super) edge: Paint,
     pub(super) is_dashed: bool,
+    pub(super) is_struck: bool,
 }
 
 impl Look {
     pub(super) const ALARM: Look =
-        Look { fill: Paint::Bad, ink: Paint::OnLead, edge: Paint::Bad, is_dashed: false };
+        Look { fill: Paint::Bad, ink: Paint::OnLead, edge: Paint::Bad, ..Look::plain(Paint::Bad) };
 
     /// Words and an outline in one colour.
     pub(super) const fn plain(ink: Paint) -> Look {
-        Look { fill: Paint::Paper, ink, edge: ink, is_dashed: false }
+        Look { fill: Paint::Paper, ink, edge: ink, is_dashed: false, is_struck: false }
     }
 
     pub(super) const fn of_value(fill: Paint) -> Look {
-        Look { fill, ink: Paint::OnValue, edge: fill.edge(), is_dashed: false }
+        Look { fill, ink: Paint::OnValue, edge: fill.edge(), ..Look::plain(Paint::Ink) }
     }
 
     /// A value that isn't applied.
     pub(super) const fn pending(fill: Paint) -> Look {
-        Look { fill: Paint::Paper, ink: Paint::Ink, edge: fill.edge(), is_dashed: true }
+        Look { edge: fill.edge(), is_dashed: true, ..Look::plain(Paint::Ink) }
+    }
+
+    /// A value that has lost against another.
+    pub(super) const fn struck(fill: Paint) -> Look {
+        Look { is_struck: true, ..Look::of_value(fill) }
     }
 
     pub(super) fn on(self, shape: Element) -> Element {
@@ -137,7 +143,17 @@ pub(super) fn pill_width(words: &str) -> f64 {
 
 pub(super) fn pill(centre: Point, words: &str, look: Look) -> Element {
     let body = slab(centre, (pill_width(words), PILL_HEIGHT), PILL_HEIGHT / 2.0, look.fill);
-    Element::group().child(look.on(body)).child(bold(text(centre, words, SMALL, look.ink)))
+    let words = bold(text(centre, words, SMALL, look.ink));
+    let words = if look.is_struck { words.with("text-decoration", "line-through") } else { words };
+    Element::group().child(look.on(body)).child(words)
+}
+
+/// The glow around a disc. Faint discs add up to a gradient, which needs no id that could clash in a host's page.
+pub(super) fn halo(centre: Point, radius: f64, fill: Paint) -> Element {
+    const STEPS: u8 = 10;
+    const REACH: f64 = 0.85;
+    let step = |step: u8| Element::disc(centre, radius * (1.0 + REACH * f64::from(step) / f64::from(STEPS)));
+    Element::group().with("fill", fill).with("fill-opacity", 0.03).children((1..=STEPS).map(step))
 }
 
 /// From 0 to 1, quickly at first.

@@ -6,6 +6,7 @@ use super::{
     shapes::{Look, PLAY, bold, disc, ease, faded, gauge, polygon, slab, text_from},
 };
 use crate::{
+    Layout, Playhead, Stage,
     layout::words::{SMALL, shortened, small_width, wrap},
     run::Office,
 };
@@ -13,7 +14,7 @@ use quorate_kit::{
     picture::{Element, Paint, text_width},
     text::Unit,
 };
-use quorate_model::trace::{OpAt, Running};
+use quorate_model::trace::{OpAt, OpKind, Running};
 use quorate_story_figure::value;
 
 /// The width of the button that starts the play.
@@ -30,7 +31,29 @@ fn clock(ns: u64) -> String {
     }
 }
 
+/// The words that go with an instant.
+pub struct Subtitle {
+    pub caption: String,
+    /// The time, or the length of a wait that the play skips.
+    pub clock: String,
+}
+
+impl Stage {
+    pub fn subtitle(&self, layout: &Layout, playhead: Playhead) -> Subtitle {
+        let canvas = Canvas::new(self, layout, playhead, Motion::of(playhead));
+        let skipping = canvas.skipped_ns().map(|ns| format!("skipping {}", roughly(ns)));
+        Subtitle { caption: canvas.caption().0, clock: skipping.unwrap_or_else(|| clock(canvas.at_ns)) }
+    }
+}
+
 impl Canvas<'_> {
+    fn skipped_ns(&self) -> Option<u64> {
+        let segment = self.stage.pace.segment(self.seconds);
+        Some(segment.to_ns - segment.from_ns).filter(|ns| {
+            self.motion != Motion::Still && segment.is_wait && *ns >= SKIP_HOPS * self.stage.pace.hop_ns
+        })
+    }
+
     /// The sentence of the row. Before an election, it says whose timer runs low, and then who asks for votes.
     pub(super) fn caption(&self) -> (String, Paint) {
         let (stage, servers) = (self.stage, 0..self.stage.cast.servers());
@@ -48,10 +71,7 @@ impl Canvas<'_> {
             let leader = leader
                 .map(|at| format!(", and {} is the {}", name(at), stage.trace().words.leader))
                 .unwrap_or_default();
-            return (
-                format!("{count} {}{leader}.", if count == 1 { "server" } else { "servers" }),
-                Paint::Ink,
-            );
+            return (format!("{count} {}{leader}.", if count == 1 { "node" } else { "nodes" }), Paint::Ink);
         };
         let time = stage.pace.rows[row];
         let is_over = self.seconds > time.end_s && row + 1 < stage.cues.len();
@@ -68,7 +88,7 @@ impl Canvas<'_> {
                 [] => {}
                 [only] => return (format!("{} hears nothing from a leader.", name(only)), Paint::Soft),
                 ref all => {
-                    return (format!("{} servers hear nothing from a leader.", all.len()), Paint::Soft);
+                    return (format!("{} nodes hear nothing from a leader.", all.len()), Paint::Soft);
                 }
             }
         }
@@ -112,10 +132,7 @@ impl Canvas<'_> {
             faded(Element::group().children(lines), 0.45 + 0.55 * arrival).keyed("caption"),
         );
 
-        let segment = *self.stage.pace.segment(self.seconds);
-        let skipped_ns = Some(segment.to_ns - segment.from_ns).filter(|ns| {
-            self.motion != Motion::Still && segment.is_wait && *ns >= SKIP_HOPS * self.stage.pace.hop_ns
-        });
+        let skipped_ns = self.skipped_ns();
         let (time, foot) = (clock(self.at_ns), layout.size.1 - 20.0);
         let mut right = layout.size.0 - layout.margin.max(12.0);
         let mut legend_end = right - if has_play { PLAY_WIDTH + 8.0 } else { 0.0 };
@@ -176,10 +193,15 @@ impl Canvas<'_> {
             let (look, is_lost) =
                 (Look::of_value(self.colour(write)), stage.lost_ns(write, self.at_ns).is_some());
             let key = stage.trace().texts.get(stage.trace().operation(write).key);
-            add(
-                &format!("{key}={}{}", value(stage.trace(), write), if is_lost { ", lost" } else { "" }),
-                &|centre| look.on(disc(centre, 6.0, look.fill)),
-            );
+            let is_increment = stage.trace().operation(write).kind == OpKind::Increment;
+            let words = if is_increment {
+                stage.write_label(write)
+            } else {
+                format!("{key}={}", value(stage.trace(), write))
+            };
+            add(&format!("{words}{}", if is_lost { ", lost" } else { "" }), &|centre| {
+                look.on(disc(centre, 6.0, look.fill))
+            });
         }
         if servers().any(|it| it.pending.is_some()) {
             add("received, not applied", &|centre| {

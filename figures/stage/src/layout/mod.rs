@@ -23,6 +23,7 @@ const NARROW: f64 = 560.0;
 /// The room for the clock, next to the caption of a wide stage.
 const CLOCK_WIDTH: f64 = 132.0;
 const FOOTER: f64 = 40.0;
+const BARE_MARGIN: f64 = 6.0;
 /// The height of the log or the chips below a server.
 pub(crate) const STRIP: f64 = 24.0;
 /// The distance between two lines of small type.
@@ -62,6 +63,8 @@ pub(crate) struct Plate {
 pub struct Layout {
     pub size: (f64, f64),
     pub(crate) is_narrow: bool,
+    /// True if the page around it has the ground, the caption, the clock and the legend.
+    pub(crate) is_bare: bool,
     pub(crate) margin: f64,
     pub(crate) caption_size: f64,
     pub(crate) caption_width: f64,
@@ -76,6 +79,15 @@ pub struct Layout {
 impl Layout {
     /// It fills a room that has a height, and is taller if the servers need that.
     pub fn new(stage: &Stage, room: Room) -> Self {
+        Layout::with(stage, room, false)
+    }
+
+    /// Only the cast, for a page that shows the [`Subtitle`](crate::Subtitle) itself.
+    pub fn bare(stage: &Stage, room: Room) -> Self {
+        Layout::with(stage, room, true)
+    }
+
+    fn with(stage: &Stage, room: Room, is_bare: bool) -> Self {
         let (width, servers) = (room.width.max(300.0), stage.cast.servers());
         let is_narrow = width < NARROW;
         let margin = if is_narrow { 8.0 } else { 20.0 };
@@ -86,14 +98,19 @@ impl Layout {
         let sizes: &[f64] = if is_narrow { &[15.0] } else { &[21.0, 18.0, 16.0] };
         let caption_size =
             sizes.iter().copied().find(|size| lines(*size) <= 2).unwrap_or(sizes[sizes.len() - 1]);
-        let top = margin.max(12.0) + lines(caption_size) as f64 * (caption_size + 5.0);
+        let (top, footer) = if is_bare {
+            (BARE_MARGIN, BARE_MARGIN)
+        } else {
+            (margin.max(12.0) + lines(caption_size) as f64 * (caption_size + 5.0), FOOTER)
+        };
         let frame = |height: f64| Layout {
             size: (width, height),
             is_narrow,
+            is_bare,
             margin,
             caption_size,
             caption_width,
-            field: Area { left: margin, top, right: width - margin, bottom: height - FOOTER },
+            field: Area { left: margin, top, right: width - margin, bottom: height - footer },
             ..Layout::default()
         };
         let largest = if is_narrow {
@@ -105,7 +122,16 @@ impl Layout {
         } - if servers > 3 { 6.0 } else { 0.0 };
         let smallest =
             radius_for_values(stage).max(if is_narrow || room.height.is_some() { 22.0 } else { 28.0 });
-        let lowest = room.height.unwrap_or(top + FOOTER + if servers < 3 { 260.0 } else { 400.0 });
+        let lowest = room.height.unwrap_or(
+            top + footer
+                + if servers < 3 {
+                    260.0
+                } else if is_bare {
+                    350.0
+                } else {
+                    400.0
+                },
+        );
         let attempt = |(is_stacked, has_short_rows), step: u32, radius| {
             let frame = frame(libm::floor(lowest) + 16.0 * f64::from(step));
             Plan::new(stage, frame, radius, is_stacked).with_short_rows(has_short_rows).finish()
@@ -129,11 +155,10 @@ fn radius_for_values(stage: &Stage) -> f64 {
     const LARGEST: f64 = 36.0;
     let (trace, nodes) = (stage.trace(), stage.cues.iter().flat_map(|cue| &cue.row.nodes));
     let written = nodes.flat_map(|node| &node.writes).map(|write| value(trace, *write));
-    let merged = stage.servers.iter().filter_map(|states| states.last()?.1.own_value);
+    let merged = stage.servers.iter().filter_map(|states| states.last()?.1.own_value.clone());
     let radius = |value: String| {
         let lines = wrap(&value, SMALL, 2.0 * LARGEST - 6.0);
         (widest(&lines, SMALL) / 2.0 + 3.0).max(8.0 * lines.len() as f64 + 10.0)
     };
-    libm::ceil(written.chain(merged.map(|it| trace.texts.get(it).into())).map(radius).fold(0.0, f64::max))
-        .min(LARGEST)
+    libm::ceil(written.chain(merged).map(radius).fold(0.0, f64::max)).min(LARGEST)
 }

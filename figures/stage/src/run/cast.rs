@@ -6,7 +6,7 @@ use quorate_model::{
     trace::{Actor, ActorAt, EventKind, Location, NetworkSplit, StorageKind, Topic, Trace},
     util::{OrderBy, Unit},
 };
-use quorate_story_figure::Story;
+use quorate_story_figure::{Story, timestamps};
 
 const MOST_SERVERS: usize = 9;
 const MOST_CLIENTS: usize = 4;
@@ -58,11 +58,14 @@ impl Cast {
             .iter()
             .filter_map(|cue| cue.row.beat.request())
             .any(|op| Some(trace.operation(op).key) != story.key);
+        let has_timestamps =
+            story.fact.point.loser().and_then(|(loser, winner)| timestamps(story, winner?, loser)).is_some();
         let mut cast = Cast {
             members: Vec::new(),
             groups: vec![String::new()],
             has_strip: story.played().logged_partition().is_some()
                 || trace.keeps == StorageKind::Versions
+                || has_timestamps
                 || has_other_key,
             places: vec![None; trace.actors.len()],
         };

@@ -8,7 +8,7 @@ use quorate_model::{
     trace::{Arrival, Message, MessageAt, Topic, Trace},
     util::OrderBy,
 };
-use quorate_story_figure::{Beat, BeatKind, Pins, Row, Story, Weight, sentence};
+use quorate_story_figure::{Beat, BeatKind, Pins, Row, Story, Switch, Weight, sentence};
 
 pub struct Cue {
     pub row: Row,
@@ -56,14 +56,14 @@ pub(super) fn of(story: &Story, pins: &Pins, kept: Option<&Past>, past: Option<&
         // A request in one step is told with its outcome, so its still waits for that.
         let ended_ns = if let BeatKind::Request(op) = beat.kind { trace.operation(op).end_ns } else { None };
         let still_ns = ended_ns.unwrap_or_else(|| answered_ns(trace, beat, next_ns)).max(row.state_ns);
-        let messages = messages(story, beat, still_ns);
+        let mut messages = messages(story, beat, still_ns);
+        let sent_ns = messages.iter().map(|at| trace.message(*at).sent_ns);
+        let begin_ns = sent_ns.fold(if beat.at_ns > 0 { beat.at_ns } else { still_ns }, u64::min);
+        messages.extend(escaping(story, beat, still_ns, &messages));
         Cue {
             sentence: sentence(story, beat).into(),
             time_ns: (!matches!(beat.kind, BeatKind::Given(_))).then_some(beat.at_ns),
-            begin_ns: messages
-                .iter()
-                .map(|at| trace.message(*at).sent_ns)
-                .fold(if beat.at_ns > 0 { beat.at_ns } else { still_ns }, u64::min),
+            begin_ns,
             still_ns,
             messages,
             is_pressed: beat.lines.iter().any(|at| script.get(*at).is_some_and(is_pressed)),
@@ -78,6 +78,35 @@ pub(super) fn of(story: &Story, pins: &Pins, kept: Option<&Past>, past: Option<&
         last_ns = cue.time_ns.unwrap_or(last_ns);
     }
     cues
+}
+
+/// The writes and answers that left before a crash or a cut, and still arrive. Each link has at most one in each direction.
+fn escaping(story: &Story, beat: &Beat, still_ns: u64, shown: &[MessageAt]) -> Vec<MessageAt> {
+    let (trace, mut all) = (story.trace(), Vec::<MessageAt>::new());
+    let is_hit = |message: &Message| match &beat.kind {
+        BeatKind::Switches(Switch::Crash | Switch::PowerLoss, nodes) => nodes.contains(&message.from),
+        BeatKind::Line(_) => trace
+            .splits
+            .iter()
+            .any(|split| split.from_ns == beat.at_ns && split.separates(message.from, message.to)),
+        _ => false,
+    };
+    if !matches!(beat.kind, BeatKind::Switches(..) | BeatKind::Line(_)) {
+        return all;
+    }
+    let ends = |at: MessageAt| (trace.message(at).from, trace.message(at).to);
+    for (at, message) in sent_between(trace, 0, beat.at_ns) {
+        let is_on_its_way = matches!(message.arrival, Arrival::At(ns) if ns > still_ns);
+        let is_news = || message.topic == Topic::Done || super::flights::carried(story, at).is_some();
+        if is_on_its_way
+            && is_hit(message)
+            && is_news()
+            && shown.iter().chain(&all).all(|known| ends(*known) != ends(at))
+        {
+            all.push(at);
+        }
+    }
+    all
 }
 
 /// When a candidate that loses has the answers to its first requests, at the latest at the limit. 0 for any other beat.

@@ -8,7 +8,7 @@ mod notes;
 mod pace;
 mod servers;
 
-pub(crate) use cast::{Cast, Kind, MOST_MEMBERS};
+pub(crate) use cast::{Cast, Kind, MOST_MEMBERS, Member};
 pub use cues::Cue;
 pub(crate) use flights::{Flight, Mood};
 pub(crate) use network::Network;
@@ -174,6 +174,12 @@ impl Stage {
             Playhead::Still(row) => Some(row),
             Playhead::At(seconds) => self.pace.rows.iter().rposition(|row| row.begin_s <= seconds),
         }
+    }
+
+    /// The instant at a share of the way from one row's start to the next one's.
+    pub fn within(&self, row: usize, share: f64) -> Playhead {
+        let begin_s = |row: usize| self.pace.rows.get(row).map_or(self.length_s(), |time| time.begin_s);
+        Playhead::At(begin_s(row) + share * (begin_s(row + 1) - begin_s(row)))
     }
 
     /// The next or the previous still. Before the first comes the start of the play, and after the last there is none.

@@ -118,6 +118,10 @@ fn count(story: &Story, at_ns: u64, decision: Decision, reason: Reason) -> Optio
             ["reachable"; 2]
         }
         Reason::Masters(_) => ["master", "masters"],
+        // The leader's own copy isn't among them.
+        Reason::Followers(_) if story.played().has_one_leader() => {
+            [story.trace().words.follower, story.trace().words.followers]
+        }
         _ if op.is_some_and(|op| op.kind.is_write()) => ["ack", "acks"],
         _ => ["answer", "answers"],
     };

@@ -3,8 +3,10 @@
 use super::{Cast, Cue, pace::Pace};
 use quorate_model::{
     protocol::consensus::{self, Payload},
+    results::ServerState,
     trace::{
-        ActorAt, ActorState, Event, EventKind, Moment, OpAt, Running, Standing, StorageKind, TextAt, Trace,
+        ActorAt, ActorState, Event, EventKind, Moment, OpAt, OpKind, Running, Standing, StorageKind, TextAt,
+        Trace,
     },
     util::distinct,
 };
@@ -55,7 +57,7 @@ pub(crate) struct Server {
     /// The writes of the followed key that a read would find. There are several if they are siblings.
     pub(crate) values: Vec<OpAt>,
     /// The value, if the server has merged or computed it, so that no write has it.
-    pub(crate) own_value: Option<TextAt>,
+    pub(crate) own_value: Option<String>,
     /// A write that is received, but not applied.
     pub(crate) pending: Option<OpAt>,
     /// Its values of other keys, and its last hint.
@@ -181,7 +183,10 @@ impl Replay<'_> {
                 () if self.out_of_sync.contains(&node) => Some(Trouble::OutOfSync),
                 () => leader.is_some_and(suspects).then_some(Trouble::TimedOut),
             },
-            own_value: self.merged[node.at()].or_else(stored).filter(is_own),
+            own_value: self.merged[node.at()]
+                .or_else(stored)
+                .filter(is_own)
+                .map(|value| trace.texts.get(value).into()),
             pending: state.writes.last().copied().filter(|op| !state.applied.contains(op)),
             values: state.applied,
             others: self.other_keys.iter().filter_map(|key| self.value_of(actor, *key)).collect(),
@@ -207,6 +212,37 @@ impl Replay<'_> {
         version.map(|it| it.op).or_else(|| write_of(trace, key, stored()?, self.moment.at_ns()))
     }
 
+    /// The value that a server's log adds up to, if its last applied write is an increment. That request only has the result of its
+    /// last attempt, and an earlier attempt may be all that the server has applied.
+    fn counter(&self, state: &ServerState, applied: &[OpAt]) -> Option<String> {
+        let (trace, run) = (self.story.trace(), self.story.played().consensus()?);
+        let last = *applied.first().filter(|write| trace.operation(**write).kind == OpKind::Increment)?;
+        let compacted = run.committed.iter().map(|(_, entry)| entry);
+        let compacted = compacted.take_while(|entry| entry.position.index <= state.log.snapshot.last.index);
+        let has_sessions = self.story.scenario.modes()[0].leader.is_idempotent;
+        let (mut count, mut counted) = (0_i64, Vec::new());
+        for entry in compacted.chain(&state.log.entries) {
+            let Payload::Command(command) = entry.payload else { continue };
+            let (op, is_repeat) = (trace.operation(command.op), counted.contains(&command.op));
+            if counted.contains(&last) && (command.op != last || entry.position.index > state.commit_index) {
+                break;
+            }
+            if Some(op.key) != self.story.key
+                || !op.kind.is_write()
+                || !op.matched
+                || is_repeat && has_sessions
+            {
+                continue;
+            }
+            count = match op.kind {
+                OpKind::Increment => count + 1,
+                _ => op.value.and_then(|value| trace.texts.get(value).parse().ok()).unwrap_or(0),
+            };
+            counted.push(command.op);
+        }
+        Some(count.to_string())
+    }
+
     fn add_log(&self, node: ActorAt, server: &mut Server) {
         let (trace, at_ns) = (self.story.trace(), self.moment.at_ns());
         let Some(state) = self.story.server(node, at_ns) else { return };
@@ -220,6 +256,7 @@ impl Replay<'_> {
         };
         server.standing = self.story.played().logged_standing(node, at_ns).unwrap_or(server.standing);
         server.term = state.term;
+        server.own_value = self.counter(state, &server.values).or(server.own_value.take());
         server.log = state.log.entries[state.log.entries.len().saturating_sub(LOG_ENTRIES)..]
             .iter()
             .map(entry)

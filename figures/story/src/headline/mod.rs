@@ -30,6 +30,7 @@ impl Stories {
         let (story, is_alone) = (self.main(), self.setups.len() == 1);
         let (title, second) = self.setups[self.main].words();
         let headline = Headline { about_ns: Some(story.fact.at_ns), ..Headline::new(title.clone(), second) };
+        let headline = headline.harming_from(if story.fact.is_harm() { harm(story.fact.point) } else { &[] });
         let headline = notes::all(story, is_alone).into_iter().fold(headline, Headline::noting);
         if is_alone {
             return headline;
@@ -100,6 +101,23 @@ fn is_alike(one: &Story, other: &Story) -> bool {
                     && (!point.is_about_nodes() || reigns(one) == reigns(other))
             }
         }
+}
+
+/// The words with which the harm begins in the titles of a point.
+const fn harm(point: Point) -> &'static [&'static str] {
+    match point {
+        Point::Lost { .. } => &["lost", "was lost", "were lost", "was silently lost", "came back"],
+        Point::Stranded(_) => &["no running"],
+        Point::Overwritten { .. } => &["was overwritten", "overwritten"],
+        Point::StaleRead { .. } => {
+            &["although", "then found", "and then", "still found", "an old value", "came back"]
+        }
+        Point::TwoLeaders { .. } => &["still accepted", "accepted"],
+        Point::AppliedTwice(_) => &["took effect"],
+        Point::ClaimedTwice(_) => &["both"],
+        Point::Miscounted { .. } => &["the counter"],
+        _ => &["different", "came back", "but no", "and then", "still found"],
+    }
 }
 
 /// The words for any protocol. Endings have their own, which know more.

@@ -182,7 +182,7 @@ pub(super) fn confirmation(names: Names<'_>, write: OpAt) -> Option<String> {
             .server(story.trace().operation(write).answered_by?, story.trace().operation(write).done_ns()?);
         let voters = server.map(|server| server.log.membership().voters.len());
         let count = voters.map(|voters| format!(", {} of {voters},", voters / 2 + 1)).unwrap_or_default();
-        return Some(format!("A write gets its “ok” once a majority of the servers{count} has it."));
+        return Some(format!("A write gets its “ok” once a majority of the nodes{count} has it."));
     }
     let confirmers = match story.acknowledgement(write).map(|ruling| ruling.reason) {
         Some(Reason::Followers(Tally { need: 1.., .. }))

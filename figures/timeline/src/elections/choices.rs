@@ -64,7 +64,7 @@ pub(super) fn bar(story: &Story) -> Vec<BarItem> {
     } else {
         Comparing::Start(rival("on"))
     });
-    let servers = sentence::nodes(&story.scenario, ["server", "servers"]);
+    let servers = sentence::nodes(&story.scenario, ["node", "nodes"]);
     let shuffle = BarItem::Button(Choice { label: "Shuffle".into(), ..shuffle(story) });
     if let Some(own) = sentence::of_system(&story.scenario) {
         return [servers].into_iter().chain(own).chain([compare, shuffle]).collect();
@@ -94,7 +94,7 @@ pub(super) fn bar(story: &Story) -> Vec<BarItem> {
 fn reads(story: &Story) -> BarItem {
     let choices = vec![
         set(dialect::of(story.run().algorithm).fresh_reads, "read", "index"),
-        set("use any server", "read", "stale"),
+        set("use any node", "read", "stale"),
     ];
     BarItem::List {
         label: "Reads".into(),
@@ -192,7 +192,7 @@ pub(super) fn suggestions(story: &Story) -> Vec<Choice> {
         Ending::Changed if rules.change == ChangeMethod::Single => {
             [Some(set("Use joint consensus", "change", "joint")), None]
         }
-        Ending::Changed => [Some(set("Change one server at a time", "change", "single")), None],
+        Ending::Changed => [Some(set("Change one node at a time", "change", "single")), None],
         Ending::Elected(_) if restart.is_some() => {
             [follower.and_then(|id| power(story, id, end_ns)), restart]
         }

@@ -48,7 +48,7 @@ pub(super) fn sheet(story: &Story) -> Option<Sheet> {
     };
     let rows: Vec<_> = story.groups().iter().map(row).collect();
     (!rows.is_empty()).then_some(Sheet {
-        heads: &["Partition", "Keys", "Servers", "Leader at the end", "Stopped for (ms)"],
+        heads: &["Partition", "Keys", "Nodes", "Leader at the end", "Stopped for (ms)"],
         rows,
     })
 }

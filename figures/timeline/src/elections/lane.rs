@@ -81,7 +81,7 @@ impl Protocol for Story {
         let knob = self.overlay.knobs.get(index)?;
         if knob.is_on_stripe {
             let timeout_ns @ [least_ns, most_ns] = self.rules().timeout_ns;
-            let fact = format!("Each server waits between {} and {}.", span(least_ns), span(most_ns));
+            let fact = format!("Each node waits between {} and {}.", span(least_ns), span(most_ns));
             let grip = TimerGrip { ruler, end_ns: knob.at_ns, timeout_ns };
             return Some(
                 Target::new(knob.label.clone(), fact, Vec::new())
@@ -94,9 +94,9 @@ impl Protocol for Story {
         let target = Target::new(
             knob.label.clone(),
             if self.run().algorithm == Algorithm::Zab {
-                "The server that you choose gets the highest id."
+                "The node that you choose gets the highest id."
             } else {
-                "The server that you choose asks for votes as soon as the run starts."
+                "The node that you choose asks for votes as soon as the run starts."
             }
             .into(),
             Vec::new(),
@@ -167,6 +167,6 @@ impl Grip for TimerGrip {
     }
 
     fn hint(&self) -> &'static str {
-        "This changes the timeouts of all servers. Esc: put it back."
+        "This changes the timeouts of all nodes. Esc: put it back."
     }
 }

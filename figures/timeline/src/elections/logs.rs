@@ -31,7 +31,7 @@ struct Logs<'a> {
 
 /// The hue of a term. Consecutive terms differ. Term 1 isn't blue, because blue marks leaders.
 pub(super) const fn hue(term: u64) -> Paint {
-    Paint::Hue((term % 6) as u8 + 1)
+    Paint::Value((term % 6) as u8 + 1)
 }
 
 /// A server's role as a small shape with a letter.
@@ -108,7 +108,7 @@ pub(super) fn board(story: &Story, now_ns: u64, width: f64) -> Option<Board> {
     });
     board.size =
         (width, board.paragraph((0.0, bottom + 6.0), width, Ink::SOFT, &(story.say(KEY) + no_op)) + 4.0);
-    board.description = "The log of each server.".into();
+    board.description = "The log of each node.".into();
     Some(board)
 }
 
@@ -212,7 +212,10 @@ impl Logs<'_> {
             let outline = Element::rect((x + 1.0, y + 1.0), ((width - 2.0).max(1.0), height - 2.0))
                 .with("fill", Paint::Paper);
             board.add(
-                outline.with("stroke", hue(term)).with("stroke-width", "1.8").with("stroke-dasharray", "4 3"),
+                outline
+                    .with("stroke", hue(term).edge())
+                    .with("stroke-width", "1.8")
+                    .with("stroke-dasharray", "4 3"),
             );
             Ink::LABEL
         };

@@ -20,7 +20,7 @@ fn checks(story: &Story) -> Section {
         (Property::ElectionSafety, "No term had two leaders", story.elections().count() > 1),
         (Property::LogMatching, "Logs that share an entry agree up to it", commits > 0),
         (Property::LeaderCompleteness, "Every leader had all committed entries", leaders > 1 && commits > 0),
-        (Property::StateMachineSafety, "No two servers applied conflicting entries", commits > 0),
+        (Property::StateMachineSafety, "No two nodes applied conflicting entries", commits > 0),
     ];
     let steps = several(story.trace().steps as u32, "step", "steps");
     let entry = |(property, name, is_tested): (Property, &str, bool)| match story.run().breach {

@@ -124,9 +124,9 @@ impl Story {
     /// "S1", "S1 and S2", or "5 servers".
     pub(super) fn names(&self, servers: Servers) -> String {
         match servers.len() {
-            0 => "no server".into(),
+            0 => "no node".into(),
             1..=4 => crate::text::list(&servers.iter().map(|id| self.name(id)).collect::<Vec<_>>()),
-            count => format!("{count} servers"),
+            count => format!("{count} nodes"),
         }
     }
 
@@ -147,11 +147,8 @@ impl Story {
         let back = self.trace().events.iter().find(|event| is_back(event.what));
         let candidates = [
             (heal, "Logs just before the network heals"),
-            (back.map(|event| event.at_ns), "Logs just before a server returns"),
-            (
-                self.stops().map(|(at_ns, _)| at_ns).find(|at_ns| *at_ns > 0),
-                "Logs just before a server stops",
-            ),
+            (back.map(|event| event.at_ns), "Logs just before a node returns"),
+            (self.stops().map(|(at_ns, _)| at_ns).find(|at_ns| *at_ns > 0), "Logs just before a node stops"),
         ];
         candidates.into_iter().find_map(|(at_ns, title)| Some((at_ns?.saturating_sub(1_000_000), title)))
     }

@@ -95,9 +95,9 @@ fn logs(story: &Story) -> Sheet {
     });
     Sheet {
         heads: match story.run().algorithm {
-            Algorithm::Raft => &["Server", "Index", "Term", "Entry", "Known to be committed"],
-            Algorithm::Paxos => &["Server", "Index", "First ballot", "Entry", "Known to be committed"],
-            Algorithm::Zab => &["Server", "Index", "Epoch", "Entry", "Known to be committed"],
+            Algorithm::Raft => &["Node", "Index", "Term", "Entry", "Known to be committed"],
+            Algorithm::Paxos => &["Node", "Index", "First ballot", "Entry", "Known to be committed"],
+            Algorithm::Zab => &["Node", "Index", "Epoch", "Entry", "Known to be committed"],
         },
         rows: rows.collect(),
     }

@@ -42,18 +42,18 @@ fn why_ending(story: &Story) -> Option<Answer> {
     match Ending::of(story) {
         _ if story.has_rival() => fixed(
             "How do they differ?",
-            "A semi-synchronous leader waits for one follower. A network split can leave both on the small side, while a monitor promotes a server that never saw the write. Raft waits for a majority, and any two majorities share a server.",
+            "A semi-synchronous leader waits for one follower. A network split can leave both on the small side, while a monitor promotes a node that never saw the write. Raft waits for a majority, and any two majorities share a node.",
         ),
         _ if !story.witnesses().is_empty() => fixed(
             "What is a witness?",
-            "A server that votes and confirms writes, but keeps no data. So a write can be committed with only one real copy. If that copy is down, the cluster stays safe, but has to wait for it.",
+            "A node that votes and confirms writes, but keeps no data. So a write can be committed with only one real copy. If that copy is down, the cluster stays safe, but has to wait for it.",
         ),
         Ending::NoMajority | Ending::Elected(_)
             if story.stops().next().is_some() || !story.trace().splits.is_empty() =>
         {
             fixed(
-                "Why an odd number of servers?",
-                "A majority of 3 is 2, and a majority of 4 is 3. So both survive only one crash. It takes 5 servers to survive two.",
+                "Why an odd number of nodes?",
+                "A majority of 3 is 2, and a majority of 4 is 3. So both survive only one crash. It takes 5 nodes to survive two.",
             )
         }
         Ending::Refused(one) => {
@@ -63,26 +63,26 @@ fn why_ending(story: &Story) -> Option<Answer> {
                 .filter(|(.., why)| *why == Refusal::LogBehind)
                 .map(|(_, voter, _)| *voter);
             let answer = format!(
-                "A server only votes for a candidate with a log at least as new as its own. {} had newer entries. That is why every leader has all committed entries.",
+                "A node only votes for a candidate with a log at least as new as its own. {} had newer entries. That is why every leader has all committed entries.",
                 story.names(newer.collect())
             );
             Some((format!("Why did {} lose?", story.name(one.server)), answer))
         }
         Ending::Repeated(_) => fixed(
             "What is a session?",
-            "A client without an answer can’t tell whether its write was committed, so it tries again. With sessions, it numbers its requests. The servers remember the numbers, and apply each only once.",
+            "A client without an answer can’t tell whether its write was committed, so it tries again. With sessions, it numbers its requests. The nodes remember the numbers, and apply each only once.",
         ),
         Ending::Disturbed(..) | Ending::HeldBack(_) => fixed(
             "What does PreVote do?",
-            "A server that is cut off starts one election after another, and its term grows. Any leader that sees a higher term steps down. With PreVote, a server first asks whether it could win, and only then raises its term.",
+            "A node that is cut off starts one election after another, and its term grows. Any leader that sees a higher term steps down. With PreVote, a node first asks whether it could win, and only then raises its term.",
         ),
         Ending::Changed if rules.change == ChangeMethod::Joint => fixed(
             "Why joint consensus?",
-            "Servers hear of a change at different times, so old and new servers could each elect a leader. In the joint step, every decision needs a majority of both.",
+            "Nodes hear of a change at different times, so old and new nodes could each elect a leader. In the joint step, every decision needs a majority of both.",
         ),
         Ending::Changed => fixed(
-            "Why one server at a time?",
-            "If two sets of voters differ by one server, their majorities always overlap. A new server first copies the log as a learner, so that it doesn’t hold up commits.",
+            "Why one node at a time?",
+            "If two sets of voters differ by one node, their majorities always overlap. A new node first copies the log as a learner, so that it doesn’t hold up commits.",
         ),
         _ => None,
     }
@@ -91,7 +91,7 @@ fn why_ending(story: &Story) -> Option<Answer> {
 fn why_stranded(story: &Story, write: &Write) -> Answer {
     let (voters, holders) = (story.membership(write.server, write.at_ns).all_voters(), story.holders(write));
     let rule = format!(
-        "A leader commits an entry of its own term once it knows that {} of the {} servers have it.",
+        "A leader commits an entry of its own term once it knows that {} of the {} nodes have it.",
         voters.majority(),
         voters.len()
     );
@@ -108,8 +108,8 @@ fn why_stranded(story: &Story, write: &Write) -> Answer {
 fn why_reads(story: &Story) -> Answer {
     let rules = story.rules();
     let answer = match rules.reads {
-        ReadMethod::Leader if story.run().algorithm == Algorithm::Zab => "With sync, a server first gets all that its leader has committed. The leader asks no majority, so a read can still be stale if that leader was just replaced.".into(),
-        ReadMethod::Stale if story.run().algorithm == Algorithm::Zab => "Here they aren’t. A server answers from its own data until it gives up on its leader. But a client never sees an older state than it has seen before.".into(),
+        ReadMethod::Leader if story.run().algorithm == Algorithm::Zab => "With sync, a node first gets all that its leader has committed. The leader asks no majority, so a read can still be stale if that leader was just replaced.".into(),
+        ReadMethod::Stale if story.run().algorithm == Algorithm::Zab => "Here they aren’t. A node answers from its own data until it gives up on its leader. But a client never sees an older state than it has seen before.".into(),
         ReadMethod::Index => "Before it answers, the leader asks a majority whether it still leads (ReadIndex). That costs a round trip. A leader that is cut off can’t answer at all.".into(),
         ReadMethod::Lease => format!(
             "The leader answers at once for {} after each heartbeat that a majority confirmed. Followers vote for nobody else for {}. This is safe while the leader’s clock is at most 9% slower than theirs.",
@@ -120,7 +120,7 @@ fn why_reads(story: &Story) -> Answer {
             "Here they aren’t. A leader answers at once, without checking that it still leads. If it is cut off and replaced, it returns old values {}.",
             if rules.checks_quorum { "until it steps down, after up to two election timeouts" } else { "for as long as the split lasts" }
         ),
-        ReadMethod::Stale => "Here they aren’t. Any server answers from its own data, even without a leader. That data can be of any age.".into(),
+        ReadMethod::Stale => "Here they aren’t. Any node answers from its own data, even without a leader. That data can be of any age.".into(),
     };
     ("How are reads kept fresh?".into(), answer)
 }
@@ -135,13 +135,13 @@ fn why_won(story: &Story, one: &Candidacy) -> Answer {
             one.term
         ),
         _ => format!(
-            "It was one of {} candidates in term {}, and each server votes only once per term.",
+            "It was one of {} candidates in term {}, and each node votes only once per term.",
             rivals + 1,
             one.term
         ),
     };
     let votes =
-        format!("{} of {} servers voted for it, including itself.", one.votes.len(), story.voters(one).len());
+        format!("{} of {} nodes voted for it, including itself.", one.votes.len(), story.voters(one).len());
     (
         format!("Why did {name} win?"),
         format!(
@@ -156,16 +156,16 @@ fn why_random(story: &Story) -> Option<Answer> {
     first.order_by_key(|timeout| timeout.length_ns);
     let [one, other, ..] = &first[..] else { return None };
     let race = if one.length_ns == other.length_ns && one.to_ns != other.to_ns {
-        "Here all servers wait equally long, so only a fault or a drifting clock can set them apart.".into()
+        "Here all nodes wait equally long, so only a fault or a drifting clock can set them apart.".into()
     } else if one.length_ns == other.length_ns {
-        "Here all servers wait equally long, so they ask at once and the votes split.".into()
+        "Here all nodes wait equally long, so they ask at once and the votes split.".into()
     } else {
         format!(
-            "At the start, {} had a timeout of {}, and the next server one of {}. If timeouts are too close, the votes split.",
+            "At the start, {} had a timeout of {}, and the next node one of {}. If timeouts are too close, the votes split.",
             story.name(one.server),
             duration::nearest_ms(one.length_ns),
             duration::nearest_ms(other.length_ns)
         )
     };
-    Some(("Why are timeouts random?".into(), format!("So that one server asks before the others. {race}")))
+    Some(("Why are timeouts random?".into(), format!("So that one node asks before the others. {race}")))
 }

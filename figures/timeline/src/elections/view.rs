@@ -42,8 +42,8 @@ pub static SEQUENCE: SequenceView = SequenceView {
     view: &VIEW,
     aside: all_logs,
     key: &[
-        "A card holds the end of a server’s log. An entry has the colour of the leader’s term that it came from (a ballot in Paxos, an epoch in Zab), and is dashed until the server knows that it is committed.",
-        "A hollow bar is an election timeout. A triangle asks for votes, and a dashed one only asks if it could win. A check mark on a server is a commit.",
+        "A card holds the end of a node’s log. An entry has the colour of the leader’s term that it came from (a ballot in Paxos, an epoch in Zab), and is dashed until the node knows that it is committed.",
+        "A hollow bar is an election timeout. A triangle asks for votes, and a dashed one only asks if it could win. A check mark on a node is a commit.",
         "Heartbeats and confirmations are dots in the cluster, and have no arrows.",
     ],
 };
@@ -98,7 +98,7 @@ fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
 fn check(run: &Run) -> Result<(), Obstacle> {
     let reason = match run.scenario().check_raft() {
         _ if run.scenario().experiment().traits().pane != Some(ENTRY.pane) => {
-            "This view needs servers that elect a leader: Raft, Paxos or Zab.".into()
+            "This view needs nodes that elect a leader: Raft, Paxos or Zab.".into()
         }
         Err(why) => cannot(&why),
         Ok(()) => return Ok(()),

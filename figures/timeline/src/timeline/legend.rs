@@ -124,7 +124,7 @@ const OVER_TIME: [Entry; 15] = [
     (Mark::Leader, 24.0, "leader: takes the writes"),
     (Mark::Follower, 26.0, "follower: copies the leader"),
     (Mark::Monitor, 26.0, "chooses the next leader"),
-    (Mark::Coordinates, 22.0, "server that handles the request"),
+    (Mark::Coordinates, 22.0, "node that handles the request"),
     (Mark::Call, 33.0, "request"),
     (Mark::Reply, 33.0, "answer"),
     (Mark::Decides, 33.0, "the last answer it waited for"),
@@ -134,7 +134,7 @@ const OVER_TIME: [Entry; 15] = [
     (Mark::Disk, 13.0, "saved on disk"),
     (Mark::Acknowledged, 18.0, "“ok”"),
     (Mark::Waits, 8.0, "the client waits"),
-    (Mark::Exposed, 29.0, "“ok” was sent, but only one server has it"),
+    (Mark::Exposed, 29.0, "“ok” was sent, but only one node has it"),
 ];
 
 /// The marks that a run has, as an HTML list.

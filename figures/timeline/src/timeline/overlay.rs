@@ -23,7 +23,7 @@ pub(super) fn stripes(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayou
         let is_seen = foot - top > 1.0 && (stripe.paint.is_some() || layout.axis.shows(stripe.to_ns));
         let bar = Element::rect((place.x(stripe.actor) + STRIPE_X - STRIPE / 2.0, top), (STRIPE, foot - top));
         is_seen.then(|| match stripe.paint {
-            Some(paint @ Paint::Hue(_)) => bar.with("fill", paint),
+            Some(paint @ Paint::Value(_)) => bar.with("fill", paint).with("stroke", paint.edge()),
             paint => bar.with("fill", paint.unwrap_or(Paint::Paper)).with("stroke", Paint::Soft),
         })
     });

@@ -1,4 +1,4 @@
-//! The sentence above the timeline: "3 nodes, one leader that confirms at once, reads from the leader".
+//! The sentence of a replicated run: "3 nodes with one leader that confirms at once".
 
 use super::editor::modes;
 use crate::{
@@ -61,12 +61,16 @@ pub(super) fn sentence(scenario: &Scenario) -> Vec<BarItem> {
         items.push(BarItem::Compare(modes::comparing(scenario)));
         return items;
     }
-    items.extend([words(", "), BarItem::Kind]);
+    items.extend([words(" with "), BarItem::Kind]);
     if scenario.experiment().traits().has_leader {
         let reads = Setting::find(key::READS).map(|(setting, _)| setting.control());
         let reads = if let Some(Control::List(choices)) = reads { choices } else { &[] };
         items.extend([words(" that confirms "), rule(scenario, ("Confirm a write", "ack"), &CONFIRMS)]);
-        items.extend([words(", reads from "), rule(scenario, ("Read from", "reads"), reads)]);
+        let is_usual = values(scenario, "reads").iter().all(|value| value == "leader");
+        items.extend([
+            if is_usual { BarItem::More } else { words(", reads from ") },
+            rule(scenario, ("Read from", "reads"), reads),
+        ]);
     } else {
         items.extend([
             words(", "),

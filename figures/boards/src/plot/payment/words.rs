@@ -89,9 +89,7 @@ impl<'a> Words<'a> {
             }
             Step::Crashes(party) => format!("{} crashes.", self.subject(*party)),
             Step::Restarts(party) => self.restart(*party, at_ns),
-            Step::TakesOver => {
-                "Another server of the coordinator is elected, and goes on from the log.".into()
-            }
+            Step::TakesOver => "Another node of the coordinator is elected, and goes on from the log.".into(),
             Step::GivesUp if self.story.setup.method == Method::Saga => {
                 "The coordinator gives up. Only a person can repair this.".into()
             }

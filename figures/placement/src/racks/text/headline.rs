@@ -50,6 +50,12 @@ pub fn statement(run: &Run) -> String {
     })
 }
 
+/// The end of the headline that says what has stopped. Empty if nothing has.
+pub fn harm(run: &Run) -> String {
+    let outcome = run.racks().filter(|racks| is_in_trouble(racks)).map(outcome).unwrap_or_default();
+    outcome.rsplit_once(", ").map(|(_, harm)| harm.into()).unwrap_or_default()
+}
+
 fn headline_with(run: &Run, answer: fn(&Racks) -> String) -> String {
     let (Some(racks), Some(before)) = (run.racks(), run.racks_before()) else { return String::new() };
     if let Some(fault) = racks.layout().fault() {

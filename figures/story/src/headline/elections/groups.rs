@@ -31,9 +31,9 @@ pub(super) fn in_group(story: &Story, elections: &Elections, (title, second): Wo
             let voters = elections.membership(own.members.iter().next().unwrap_or(0), 0).voters;
             let down = voters.except(elections.running(elections.end_ns())).len();
             let state = if down > 0 {
-                format!("{down} of the {} servers of {name} were down", voters.len())
+                format!("{down} of the {} nodes of {name} were down", voters.len())
             } else {
-                format!("no server of {name} could commit")
+                format!("no node of {name} could commit")
             };
             (
                 format!("Only {} had no leader at the end.", keys(trace, unled)),

@@ -29,7 +29,7 @@ pub fn words(story: &Story) -> Option<Words> {
             format!("The simulation stopped at {}: there were too many messages.", nearest_ms(at_ns))
         }
         (_, Some(count)) => format!(
-            "Servers kept starting elections: {count} {}s in all. The timeouts are about as short as a round trip.",
+            "Nodes kept starting elections: {count} {}s in all. The timeouts are about as short as a round trip.",
             algorithm.term()
         ),
         _ => second,
@@ -48,7 +48,7 @@ fn of_news(news: News, names: Names<'_>, elections: &Elections) -> Words {
         News::StaleRead { server, reads } => stale_read(names.0, server.as_deref(), reads),
         News::Repeated { client, request, has_sessions: true } => (
             format!("{client} retried {}, but it took effect only once.", names.request(request)),
-            "The retry was committed too. But the servers knew it from the client’s session, and skipped it."
+            "The retry was committed too. But the nodes knew it from the client’s session, and skipped it."
                 .into(),
         ),
         News::Repeated { client, request, .. } => (
@@ -59,7 +59,7 @@ fn of_news(news: News, names: Names<'_>, elections: &Elections) -> Words {
         ),
         News::NeverLed { terms, obstacle, cut_short } => never_led(terms, obstacle, cut_short),
         News::StuckInJointConsensus => (
-            "The change of servers got stuck, and nobody could commit.".into(),
+            "The change of nodes got stuck, and nobody could commit.".into(),
             "During joint consensus, it takes a majority of the old voters and also of the new ones.".into(),
         ),
         News::NoMajority { voters, majority, down, sides, has_open_change } => {
@@ -67,11 +67,11 @@ fn of_news(news: News, names: Names<'_>, elections: &Elections) -> Words {
                 if has_open_change { "A change of members counts as soon as it is in the log. " } else { "" };
             let needs = format!(
                 "{change}A majority of {} is {majority}{}.",
-                several(voters, "server", "servers"),
+                several(voters, "node", "nodes"),
                 and_reads(names)
             );
             if voters - down < majority {
-                (format!("With {down} of {voters} servers down, nobody could commit."), needs)
+                (format!("With {down} of {voters} nodes down, nobody could commit."), needs)
             } else {
                 (split(&sides, voters - down), format!("{needs} No side had that many."))
             }
@@ -79,7 +79,7 @@ fn of_news(news: News, names: Names<'_>, elections: &Elections) -> Words {
         News::OnlyWitnessKnows(witness) => (
             "Nobody could lead: only a witness still knew of the last write.".into(),
             format!(
-                "No running server had that write’s data. The witness {witness} can’t lead, and it won’t vote for a server that lacks the write."
+                "No running node had that write’s data. The witness {witness} can’t lead, and it won’t vote for a node that lacks the write."
             ),
         ),
         News::Leaderless { gap_ns, old, state } => leaderless(gap_ns, &old, state, term),
@@ -96,7 +96,7 @@ fn of_news(news: News, names: Names<'_>, elections: &Elections) -> Words {
         }
         News::Overwritten { request, holders, voters } => (
             format!(
-                "{} reached {holders} of {voters} servers, and was still overwritten.",
+                "{} reached {holders} of {voters} nodes, and was still overwritten.",
                 names.subject(request)
             ),
             format!(
@@ -160,7 +160,7 @@ fn and_reads(names: Names<'_>) -> String {
 fn stale_read(story: &Story, server: Option<&str>, reads: ReadMethod) -> Words {
     const OWN_DATA: &str = "it answered from its own data, which lacked the latest write";
     let is_zab = story.scenario.algorithm() == Algorithm::Zab;
-    let title = format!("{} answered a read with an old value.", server.unwrap_or("A server"));
+    let title = format!("{} answered a read with an old value.", server.unwrap_or("A node"));
     if let quorate_story::Point::StaleRead { read, missed, .. } = story.fact.point
         && let Some(node) = story.trace().operation(read).answered_by
         && let Some(lag) = super::reads::lag(Names(story), node, read)
@@ -171,7 +171,7 @@ fn stale_read(story: &Story, server: Option<&str>, reads: ReadMethod) -> Words {
     }
     let (clause, more) = match reads {
         ReadMethod::Leader if is_zab => (
-            "only a sync with the current leader brings a server up to date",
+            "only a sync with the current leader brings a node up to date",
             "A sync asks no majority who that is.",
         ),
         ReadMethod::Stale if is_zab => (OWN_DATA, "Only a sync before the read asks the leader."),
@@ -190,11 +190,11 @@ fn stale_read(story: &Story, server: Option<&str>, reads: ReadMethod) -> Words {
 
 fn never_led(terms: Option<u64>, obstacle: Obstacle, cut_short: Option<CutShort>) -> Words {
     let second = match obstacle {
-        Obstacle::NoMajority => "No server can reach a majority.",
+        Obstacle::NoMajority => "No node can reach a majority.",
         Obstacle::NothingArrived => "No request for a vote arrived.",
-        Obstacle::LateVotes => "Enough servers voted, but the timeouts ran out before the votes came back.",
-        Obstacle::AlwaysSplit => "Servers kept asking at the same moment, and each voted for itself.",
-        Obstacle::Split => "Several servers asked at almost the same moment, so the votes split.",
+        Obstacle::LateVotes => "Enough nodes voted, but the timeouts ran out before the votes came back.",
+        Obstacle::AlwaysSplit => "Nodes kept asking at the same moment, and each voted for itself.",
+        Obstacle::Split => "Several nodes asked at almost the same moment, so the votes split.",
         Obstacle::TooFewVotes => "No candidate had enough votes when its timeout ran out.",
         Obstacle::TooSoon => "Let the run go on for longer.",
     };
@@ -204,7 +204,7 @@ fn never_led(terms: Option<u64>, obstacle: Obstacle, cut_short: Option<CutShort>
             format!("After {}, there was still no leader.", several(count as u32, "election", "elections")),
             second.into(),
         ),
-        _ => ("No server has started an election yet.".into(), second.into()),
+        _ => ("No node has started an election yet.".into(), second.into()),
     }
 }
 
@@ -212,16 +212,16 @@ fn ended_early(end: CutShort, leader: &str) -> String {
     if end.is_in_election {
         "The run ended in the middle of an election.".into()
     } else {
-        format!("The run ended before the servers could elect {leader}.")
+        format!("The run ended before the nodes could elect {leader}.")
     }
 }
 
 fn split(sides: &[u32], running: u32) -> String {
     if sides.iter().sum::<u32>() == running && (2..=4).contains(&sides.len()) {
         let sizes: Vec<String> = sides.iter().map(u32::to_string).collect();
-        format!("The network split the running servers {}, so nobody could commit.", joined(&sizes))
+        format!("The network split the running nodes {}, so nobody could commit.", joined(&sizes))
     } else {
-        "No server could reach a majority, so nobody could commit.".into()
+        "No node could reach a majority, so nobody could commit.".into()
     }
 }
 
@@ -237,7 +237,7 @@ fn leaderless(gap_ns: u64, old: &str, state: Stalemate, term: &str) -> Words {
         Stalemate::Followed => (
             title,
             format!(
-                "{old} has no majority, but some servers still get its heartbeats and support nobody else."
+                "{old} has no majority, but some nodes still get its heartbeats and support nobody else."
             ),
         ),
         Stalemate::Failed { tries, has_split_votes } => {
@@ -292,11 +292,11 @@ fn changed(elections: &Elections, change: Change, voters: u32, majority: u32) ->
     let (list, now) =
         (|servers| list(elections, servers), format!("a majority is now {majority} of {voters}"));
     match change {
-        Change::HalfDone => "The change of servers is only half done.".into(),
+        Change::HalfDone => "The change of nodes is only half done.".into(),
         Change::Replaced { joined, left } => format!("{} replaced {}.", list(joined), list(left)),
         Change::Joined(servers) => format!("{} joined, and {now}.", list(servers)),
         Change::Left(servers) => format!("{} left, and {now}.", list(servers)),
-        Change::Learners => "The new servers are still learners, and don’t vote yet.".into(),
+        Change::Learners => "The new nodes are still learners, and don’t vote yet.".into(),
         Change::SameVoters => "The log recorded a change of members, but the voters are the same.".into(),
     }
 }
@@ -344,7 +344,7 @@ fn recovered(
         Sequel::Elected(new) => {
             let rule = match too_few {
                 Some(down) => {
-                    format!("A leader needs a majority, and {down} of {voters} servers were down at first.")
+                    format!("A leader needs a majority, and {down} of {voters} nodes were down at first.")
                 }
                 None => format!("A leader needs the votes of a majority, {} of {voters}.", voters / 2 + 1),
             };
@@ -370,8 +370,8 @@ fn elected(
                 voters - count
             )
         }
-        0 if asked_first => format!("{winner} asked first, and {votes} of {voters} servers voted for it."),
-        0 => format!("{winner} won, and {votes} of {voters} servers voted for it."),
+        0 if asked_first => format!("{winner} asked first, and {votes} of {voters} nodes voted for it."),
+        0 => format!("{winner} won, and {votes} of {voters} nodes voted for it."),
     };
     (title, second)
 }

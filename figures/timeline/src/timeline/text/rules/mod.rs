@@ -77,7 +77,7 @@ fn titles_by_rules(scenario: &Scenario) -> Vec<(String, String)> {
         return systems.iter().map(|system| (system.title(), changes(system))).collect();
     }
     if scenario.now().nodes().len() == 1 && scenario.modes().len() == 1 {
-        return vec![("One server".into(), "there is no other copy".into())];
+        return vec![("One node".into(), "there is no other copy".into())];
     }
     let family = if scenario.experiment().traits().has_leader { Family::Leader } else { Family::Leaderless };
     let names = table::TITLES.iter().filter(|(id, _)| id.rule().family == family).filter_map(|row| row.1);

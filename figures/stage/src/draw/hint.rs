@@ -1,0 +1,41 @@
+//! The one hint of the playground. It points at a node that the reader can crash.
+
+use super::{
+    Canvas,
+    shapes::{bold, polygon, slab, text},
+};
+use quorate_kit::picture::{Element, Paint, text_width};
+use quorate_model::trace::Running;
+
+const WORDS: &str = "Press to crash";
+const TYPE_SIZE: f64 = 14.0;
+const HEIGHT: f64 = 30.0;
+/// From the edge of the disc to the hint's box, which leaves room for a ring and for the tip.
+const GAP: f64 = 20.0;
+
+impl Canvas<'_> {
+    /// `None` if no running node has free room at its side.
+    pub(super) fn hint(&mut self) -> Option<Element> {
+        let (stage, at_ns) = (self.stage, self.at_ns);
+        let width = text_width(WORDS, TYPE_SIZE, true) + 20.0;
+        let is_running = |member: &usize| {
+            stage.cast.members[*member].pile == 0 && stage.server(*member, at_ns).running == Running::On
+        };
+        let running = (0..stage.cast.servers()).rev().filter(is_running);
+        let (centre, side) =
+            running.flat_map(|member| [(member, 1.0), (member, -1.0)]).find_map(|(member, side)| {
+                let spot = &self.layout.spots[member];
+                let centre = (spot.centre.0 + side * (spot.radius + GAP + width / 2.0), spot.centre.1);
+                Some((self.claim(&mut [centre].into_iter(), (width, HEIGHT))?, side))
+            })?;
+        let tip = [(side, -6.0), (-7.0 * side, 0.0), (side, 6.0)];
+        Some(
+            Element::group()
+                .keyed("hint")
+                .with("class", "hint")
+                .child(polygon(&tip, (centre.0 - side * width / 2.0, centre.1), 1.0, Paint::Ink))
+                .child(slab(centre, (width, HEIGHT), 10.0, Paint::Ink))
+                .child(bold(text(centre, WORDS, TYPE_SIZE, Paint::Paper))),
+        )
+    }
+}
