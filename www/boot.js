@@ -67,8 +67,7 @@ async function begin(from) {
   const glue = await import(generation ? `./playground.js?g=${generation}` : "./playground.js");
   module ??= await compile();
   await glue.default({ module_or_path: module });
-  const { classList, dataset } = document.documentElement;
-  const isDrawn = !generation && "example" in dataset && !classList.contains("other");
+  const isDrawn = !generation && !document.documentElement.classList.contains("other");
   if (isDrawn) keepDrawing();
   await glue.start(root, from, hire, isDrawn, !generation);
   // The app renders in a microtask, so wait until that has run.
@@ -135,10 +134,10 @@ function tell(text, what, lost, reload) {
   document.body.prepend(note);
 }
 
-// A page that is drawn for its address names its parts in its HTML. For other addresses, they all start to download now.
-if (document.documentElement.classList.contains("other")) {
+// An example's own page names its parts in its HTML. For other addresses they all start to download now, and an empty one has a stage.
+if (document.documentElement.classList.contains("other") || !document.documentElement.dataset.example) {
   const known = [...document.querySelectorAll("link[rel=preload]")].map((link) => link.href);
-  load("needs").then((needs) => needs?.preload(address(), known));
+  load("needs").then((needs) => needs?.preload(address() || "show=time", known));
 }
 
 // An example's own page turns into the playground. Its links are relative, so they are fixed before the URL changes.

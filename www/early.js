@@ -42,3 +42,10 @@ function addressOfExample() {
 // The prerendered picture is only right for the page's own address, so flag any other.
 const { example } = document.documentElement.dataset;
 document.documentElement.classList.toggle("other", example ? addressOfExample() !== example || location.search === "?present" : (location.hash || location.search).length > 1);
+
+// A run only plays by itself if the reader hasn't pressed anything, and hasn't had the time to take in its finished picture.
+{
+  const STILL_MS = 2000, { classList } = document.documentElement;
+  if (!classList.contains("other")) requestAnimationFrame(() => setTimeout(() => classList.add("settled"), STILL_MS));
+  for (const name of ["pointerdown", "keydown"]) addEventListener(name, () => classList.add("settled", "pressed"), { once: true, capture: true });
+}

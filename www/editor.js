@@ -37,7 +37,7 @@ let closed;
 let hasText = false;
 
 const look = EditorView.theme({
-  "&": { minHeight: "160px", border: "1px solid var(--edge)", borderRadius: "6px", background: "var(--paper)", color: "var(--ink)", fontSize: "14px" },
+  "&": { minHeight: "160px", padding: "8px 0", border: "1px solid transparent", borderRadius: "16px", background: "var(--well)", color: "var(--ink)", fontSize: "13px" },
   // Phones zoom into a field with smaller letters.
   "@media (pointer: coarse)": { "&": { fontSize: "16px" } },
   "&.cm-focused": { outline: "3px solid var(--accent)" },

@@ -28,8 +28,7 @@
    */
   const placeOf = ({ target }) => {
     const control = target instanceof Element && target.closest(CONTROLS);
-    // site.js handles these two without the program.
-    if (!control || control.matches("[name=search], [name=theme]")) return undefined;
+    if (!control) return undefined;
     const attribute = control.hasAttribute("name") ? "name" : "data-part";
     const selector = `[${attribute}="${CSS.escape(control.getAttribute(attribute) ?? "")}"]`;
     return { selector, at: shown(selector).indexOf(control), box: control.getBoundingClientRect() };

@@ -46,8 +46,7 @@ const loadSearch = () => import(failedSearches ? `./search.js?try=${failedSearch
 });
 
 /** Letters that the reader types while the search loads go into its field. */
-async function openSearch() {
-  let typed = "";
+async function openSearch(typed = "") {
   const keep = (event) => {
     if (event.key.length === 1) typed += event.key;
     event.preventDefault();
@@ -72,7 +71,7 @@ document.addEventListener("quorate-search", ({ detail }) => detail.push(loadSear
 document.addEventListener("click", ({ target }) => {
   const name = target.closest("button")?.name;
   if (name === "theme") changeTheme();
-  if (name === "search") openSearch();
+  if (name === "search") openSearch(target.closest("button").value);
   if (name === "offline") import("./offline.js").then((offline) => offline.toggle(target.closest("button")));
 });
 if (navigator.serviceWorker?.controller) addEventListener("DOMContentLoaded", () => import("./offline.js").then((offline) => offline.show()));

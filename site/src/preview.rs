@@ -35,7 +35,7 @@ pub(crate) fn svg(posters: &[&str]) -> Outcome<String> {
     let width = height * 168.0 / 96.0;
     let (left, top) = ((SIZE.0 - width * f64::from(side) - gaps) / 2.0, 45.0);
     let mut svg = format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{}\" height=\"{}\"><rect width=\"100%\" height=\"100%\" fill=\"#faf7f1\"/>",
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{}\" height=\"{}\"><rect width=\"100%\" height=\"100%\" fill=\"#f2f4fb\"/>",
         SIZE.0, SIZE.1
     );
     let places = (0..side).flat_map(|row| (0..side).map(move |column| (column, row)));

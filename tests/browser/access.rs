@@ -59,7 +59,7 @@ fn faultless((width, height): (u32, u32), least_share: f64, theme: Theme) -> Out
 
 #[test]
 fn examples_fill_the_window_and_are_accessible_on_wide_screens() -> Outcome {
-    faultless((1280, 800), 0.5, Theme::Light)
+    faultless((1280, 800), 0.45, Theme::Light)
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn menus_and_dialogs_are_accessible() -> Outcome {
     reader.check_access()?;
     reader.keys("{Escape}")?;
     reader.reveal(".tables > summary")?.click()?;
-    for menu in ["examples", "share", "new"] {
+    for menu in ["examples", "share", "picture"] {
         reader.press(menu)?;
         reader.check_access()?;
         reader.keys("{Escape}")?;

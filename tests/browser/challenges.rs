@@ -96,7 +96,7 @@ fn the_keyboard_chooses_a_design_that_loses_and_then_one_that_holds() -> Outcome
     reader.focus_on("[name=attack]")?;
     reader.keys("{Enter}")?;
     reader.says(".conditions .unmet", "A crashes")?;
-    reader.says("h1", "lost")?;
+    reader.says(".board h2", "lost")?;
     reader.check_access()?;
     assert_eq!(reader.focus()?, "back-to-design");
     reader.keys("{Enter}")?;
@@ -207,7 +207,7 @@ fn an_author_sees_which_designs_win() -> Outcome {
 fn a_press_on_the_stage_is_a_move() -> Outcome {
     let reader = open("12-the-leader-who-didnt-know", (390, 844))?;
     reader.wait_for(".on-stage .poke")?;
-    assert!(!is_shown(&reader, "[name=new], [name=examples], [name=settings], [name=as-text]")?);
+    assert!(!is_shown(&reader, "[name=new], [name=examples], [name=settings], [name=edit]")?);
     reader.find(".poke[aria-label*=' A (leader']")?.click()?;
     reader.press_words(".menu", "with Ann")?;
     reader.says(".victory", "Raft can have two leaders")?;
@@ -228,7 +228,7 @@ fn the_link_of_an_answer_is_attacked_at_once_and_its_win_replays_the_attacks() -
     reader.go(&answer)?;
     reader.says(".replays", "At 80 ms the leader crashes")?;
     reader.says(".replays [aria-pressed=true]", "the leader crashes")?;
-    reader.wait("the replay", "document.querySelector('.on-stage')?.textContent.includes('A crashes')")?;
+    reader.wait("the replay", "document.querySelector('.subtitle')?.textContent.includes('A crashes')")?;
     reader.press_words(".replays", "A normal run")?;
     reader
         .wait("the design", "!document.querySelector('.on-stage') && document.querySelector('.task.won')")?;

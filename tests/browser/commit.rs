@@ -14,7 +14,7 @@ fn a_reader_crashes_the_coordinator_by_keyboard_and_restarts_it() -> Outcome {
     reader.says(".menu", "Crash it halfway")?;
     reader.js("[...document.querySelectorAll('.menu button')].find(it => it.textContent === 'Crash it halfway').click()")?;
     reader.says("h1", "Both accounts stayed locked")?;
-    reader.find(".try button")?.click()?;
+    reader.reveal(".try button")?.click()?;
     reader.says("h1", "the locks lasted")?;
     reader.check()
 }

@@ -17,6 +17,7 @@ fn a_reader_sees_foo_vanish_and_finds_a_rule_that_keeps_it() -> Outcome {
     reader.focus_on(".menu form:nth-of-type(2) input")?;
     reader.keys("{End}d{Enter}")?;
     reader.says("h1", "Food was silently lost")?;
+    reader.press("why")?;
     reader.press_words(".try", "Keep both")?;
     reader.says("h1", "Bar or Food")?;
     assert!(reader.address()?.contains("siblings"));
@@ -35,7 +36,8 @@ fn a_reader_edits_a_copy_and_steps_through_the_merge() -> Outcome {
     reader.says(".menu .refusal", "This text")?;
     reader.keys("milk{Enter}")?;
     reader.says("h1", "the new milk stayed in")?;
-    reader.press("step-back")?;
+    reader.focus_on("[name=instant]")?;
+    reader.keys(",")?;
     reader.says(".player .instant", "2 of 3")?;
     reader.says(".board", "Not synced yet")?;
     reader.check()

@@ -33,7 +33,7 @@ fn groups_and_clocks_answer_their_suggestions() -> Outcome {
         reader.shows_example(example)?;
         reader.find("svg.board")?;
         let before = reader.find("h1")?.text()?;
-        reader.find(".try button")?.click()?;
+        reader.reveal(".try button")?.click()?;
         reader.wait("a new headline", &format!("document.querySelector('h1').innerText !== {before:?}"))?;
     }
     reader.check()

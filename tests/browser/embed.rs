@@ -276,7 +276,7 @@ fn figures_follow_the_colour_scheme_around_them() -> Outcome {
     post.wait_for("ready", 4)?;
     let are_dark = || {
         post.page.js("return [...document.querySelectorAll('quorate-sim')].map(figure => \
-             getComputedStyle(figure.shadowRoot.querySelector('.widget')).backgroundColor === 'rgb(17, 20, 27)')")
+             getComputedStyle(figure.shadowRoot.querySelector('.widget')).backgroundColor === 'rgb(11, 13, 23)')")
     };
     assert_eq!(are_dark()?, json!([false, false, true, true]));
     post.page.prefers(Theme::Dark, true)?;
@@ -303,7 +303,7 @@ fn the_host_page_can_set_theme_and_colours() -> Outcome {
          getComputedStyle(inside.querySelector('.primary')).backgroundColor]";
     assert_eq!(post.inside(0, paint)?, json!(["rgb(250, 240, 230)", "rgb(120, 0, 0)"]));
     let ink = post.inside(1, "getComputedStyle(inside.querySelector('h2')).color")?;
-    assert_eq!(ink, "rgb(236, 238, 243)", "the attribute has the last word");
+    assert_eq!(ink, "rgb(238, 240, 248)", "the attribute has the last word");
     Ok(())
 }
 
@@ -348,7 +348,7 @@ fn a_figure_exports_its_current_picture() -> Outcome {
         .page
         .js_async("return await document.querySelector('#f0').toSVG({ theme: 'dark', width: 400 })")?;
     let svg = svg.as_str().unwrap_or_default();
-    assert!(svg.starts_with("<svg") && svg.contains("E joined") && svg.contains("#11141b"), "{svg}");
+    assert!(svg.starts_with("<svg") && svg.contains("E joined") && svg.contains("#0b0d17"), "{svg}");
     post.page.check()
 }
 

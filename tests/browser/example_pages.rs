@@ -21,7 +21,7 @@ fn let_in(reader: &Reader) -> Outcome {
 }
 
 /// The words of the frame, and the place of each of its parts.
-const FRAME: &str = "return ['.sentence', 'h1', '.stage', '.dock', '.more'].map((part) => {
+const FRAME: &str = "return ['.sentence', 'h1', '.stage', '.dock', '[name=edit]'].map((part) => {
     const shown = [...document.querySelectorAll(`#app ${part}`)].find((it) => it.checkVisibility());
     const { x, y, width, height } = shown.getBoundingClientRect();
     return [part, part === '.stage' ? '' : shown.textContent, ...[x, y, width, height].map(Math.round)].join(' ');
@@ -52,7 +52,7 @@ fn the_page_shows_its_example_until_the_program_is_there() -> Outcome {
     let reader = Reader::blank()?;
     hold_back(&reader, "crash-modes/")?;
     reader.says("h1", "lost an acknowledged write")?;
-    assert_eq!(reader.js("return document.querySelector('a.mark').href")?, site()?.url());
+    assert_eq!(reader.js("return document.querySelector('.unscripted a').href")?, site()?.url());
     reader.width(360)?;
     reader.check_access()?;
     reader.check()
@@ -95,6 +95,8 @@ fn nothing_jumps_or_starts_over_when_the_program_arrives() -> Outcome {
         reader.size(width, height)?;
         reader.prefers(quorate_tests::webdriver::Theme::Light, false)?;
         hold_back(&reader, &format!("{example}/"))?;
+        reader.js_async("await document.fonts.ready")?;
+        reader.wait_for(":root.settled")?;
         let before = reader.js(FRAME)?;
         reader.js(
             "requestAnimationFrame(function look() { window.wasBlank ||= !document.querySelector('.stage svg'); requestAnimationFrame(look); })",

@@ -70,7 +70,7 @@ fn on_phones_a_press_opens_the_example() -> Outcome {
     reader.prefers(Theme::Dark, true)?;
     for (width, id) in [(320, "crash-modes"), (390, "five")] {
         reader.width(width)?;
-        reader.browse()?;
+        reader.press("examples")?;
         reader.settle()?;
         reader.check()?;
         reader.check_access()?;

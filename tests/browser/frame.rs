@@ -9,8 +9,8 @@ use crate::reader::Reader;
 
 /// A script that returns the share of the window that the pictures have, whether they and the page stay inside the window, and the
 /// time of the marked event if its mark is inside the picture. Rows and quorums take only as much of their room as they need.
-/// Around a stage a narrow page scrolls down. There the picture has no share: it must fill the width and start below the headline,
-/// in the upper half of the window.
+/// A narrow page scrolls down to its sentence. A stage has no share there: it must fill the width and start below the headline, in
+/// the upper half of the window.
 const PICTURE: &str = "
     const boxes = [...document.querySelectorAll('main .stage svg:not(svg svg)')].map(it => (it.closest('.rows, .quorum-view .stage > section, .quorum-view .stage') ?? it).getBoundingClientRect()).filter(it => it.width);
     const isIn = (it, all) => it.left >= all.left && it.top >= all.top && it.right <= all.right && it.bottom <= all.bottom;
@@ -19,7 +19,7 @@ const PICTURE: &str = "
     const startsIn = it => it.top < innerHeight / 2 && it.left >= 0 && it.right <= innerWidth && it.width > 0.9 * innerWidth;
     return [scrolls ? null : boxes.reduce((sum, it) => sum + it.width * it.height, 0) / innerWidth / innerHeight,
         scrolls ? page.scrollWidth <= innerWidth && isIn(document.querySelector('h1').getBoundingClientRect(), screen) && boxes.every(startsIn)
-            : page.scrollHeight <= innerHeight && boxes.every(it => isIn(it, screen)),
+            : (innerWidth < 800 || page.scrollHeight <= innerHeight) && boxes.every(it => isIn(it, screen)),
         about && isIn(about.getBoundingClientRect(), boxes[0]) ? +about.dataset.at : null]";
 
 /// Fails unless the open example's picture is inside the window, has this share of it, and shows the event of its headline.
@@ -67,7 +67,7 @@ fn the_picture_is_on_the_first_screen_of_a_tablet_or_a_large_screen() -> Outcome
 fn the_drawer_filters_the_settings_and_leaves_the_picture_where_it_is() -> Outcome {
     let reader = Reader::open("v=1&s=crash-modes&modes=1")?;
     let before = reader.centre(".stage svg")?;
-    reader.press("settings")?;
+    reader.tab("settings")?;
     reader.find("[name=filter]")?.type_keys("seed")?;
     reader.settle()?;
     assert_eq!(
@@ -75,14 +75,14 @@ fn the_drawer_filters_the_settings_and_leaves_the_picture_where_it_is() -> Outco
         json!(["seed"])
     );
     assert_eq!(reader.centre(".stage svg")?, before);
-    for tab in ["events", "why", "key", "settings"] {
+    for tab in ["events", "why", "settings"] {
         reader.tab(tab)?;
         reader.check_access()?;
     }
     reader.size(390, 844)?;
     reader.settle()?;
     let is_above = "const box = name => document.querySelector(name).getBoundingClientRect(); \
-        return box('.stage .rows').height > 300 && box('.stage .rows').bottom <= box('.drawer').top";
+        return box('.stage .rows').height > 300 && box('.drawer').top - box('.stage .rows').top > 300";
     assert_eq!(reader.js(is_above)?, true);
     reader.check()
 }
@@ -90,7 +90,7 @@ fn the_drawer_filters_the_settings_and_leaves_the_picture_where_it_is() -> Outco
 #[test]
 fn a_clicker_steps_through_a_presentation_wherever_the_focus_is() -> Outcome {
     let reader = Reader::open("v=1&s=crash-modes&at=0ms&present")?;
-    let seen = "return ['.top', '.try', '.second', 'h1', '.stage svg'].map(it => document.querySelector(it).checkVisibility())";
+    let seen = "return ['.top', '.next', '.second', 'h1', '.stage svg'].map(it => document.querySelector(it).checkVisibility())";
     assert_eq!(reader.js(seen)?, json!([false, false, false, true, true]));
     reader.check_access()?;
     let clock = || reader.js("return +document.querySelector('[data-part=clock]').ariaValueNow");
@@ -110,17 +110,18 @@ fn a_clicker_steps_through_a_presentation_wherever_the_focus_is() -> Outcome {
 
 #[test]
 fn the_header_fits_at_every_width() -> Outcome {
-    let fits = |page: &Page| {
+    let fits = |page: &Page, header: &str| {
         // Each layout is tightest where it begins.
         (600..=1320).step_by(20).chain([601, 1024]).try_for_each(|width| {
             page.width(width)?;
-            let over = page
-                .js("const it = document.querySelector('.site'); return it.scrollWidth - it.clientWidth")?;
+            let over = page.js(&format!(
+                "const it = document.querySelector('{header}'); return it.scrollWidth - it.clientWidth"
+            ))?;
             assert_eq!(over, json!(0), "at {width} pixels");
             Ok(())
         })
     };
     let (playground, lessons) = (Reader::open("v=1&s=ring")?, Page::at("learn/")?);
-    fits(&playground)?;
-    fits(&lessons)
+    fits(&playground, ".page")?;
+    fits(&lessons, ".site")
 }

@@ -53,16 +53,17 @@ fn a_design_follows_from_the_answers_and_the_answers_are_in_the_address() -> Out
 }
 
 #[test]
-fn on_phones_the_question_about_racks_begins_with_the_readers_cluster() -> Outcome {
+fn on_phones_the_question_about_racks_has_the_readers_cluster_on_its_first_screen() -> Outcome {
     let page = Page::blank()?;
     page.width(390)?;
     page.go(&format!("{}tools/", site()?.url()))?;
     page.find("a[href*=your-racks]")?.click()?;
     page.wait("the racks", "document.querySelector('svg.racks')")?;
-    let ends = "return ['.sentence', '.headline'].map(name => document.querySelector(name).getBoundingClientRect().bottom)";
+    let ends =
+        "return ['.sentence', 'h1'].map(name => document.querySelector(name).getBoundingClientRect().bottom)";
     let ends = page.js(ends)?;
     let (settings, answer) = (ends[0].as_f64(), ends[1].as_f64());
-    assert!(settings < answer && answer < Some(844.0), "both fit the first screen: {ends}");
+    assert!(answer < settings && settings < Some(844.0), "both fit the first screen: {ends}");
     page.check()?;
     page.check_access()
 }

@@ -40,10 +40,8 @@ fn tab_reaches_everything_in_reading_order() -> Outcome {
     let reader = Reader::open("v=1&s=quarter")?;
     let reached = tab_stops(&reader)?;
     assert_eq!(reader.js(FOCUSABLE)?, serde_json::json!(reached));
-    let order = [
-        "skip", "mark", "new", "examples", "search", "theme", "present", "share", "list", "kind", "settings",
-        "hit", "act", "next", "why",
-    ];
+    let order =
+        ["skip", "menu", "examples", "picture", "edit", "share", "kind", "list", "why", "hit", "act", "next"];
     let places: Vec<_> = order.map(|name| reached.iter().position(|reached| reached == name)).into();
     assert!(places.iter().all(Option::is_some) && places.is_sorted(), "{reached:?}");
     for at in (0..reached.len()).rev() {
@@ -180,12 +178,13 @@ fn the_focus_is_never_left_nowhere() -> Outcome {
     let reader = Reader::open("v=1&s=quarter&vnodes=8")?;
     reader.press("reset")?;
     assert_eq!(reader.focus()?, "menu");
-    reader.press("settings")?;
+    reader.press("edit")?;
+    reader.tab("settings")?;
     reader.wait("the settings", "document.querySelector('.settings')")?;
-    reader.focus_on(".settings [name=side-by-side]")?;
+    reader.focus_on(".settings [name=filter]")?;
     reader.keys("{Escape}")?;
     reader.wait("the settings to close", "!document.querySelector('.settings')")?;
-    assert_eq!(reader.focus()?, "settings");
+    assert_eq!(reader.focus()?, "edit");
     reader.check()
 }
 

@@ -15,7 +15,8 @@ const CURRENT: &str = ".cues [aria-current]";
 fn open(address: &str) -> Outcome<Reader> {
     let reader = Reader::blank()?;
     reader.prefers(Theme::Light, false)?;
-    reader.follow(address)?;
+    // A link with an instant doesn't play by itself.
+    reader.follow(&format!("{address}&at=end"))?;
     Ok(reader)
 }
 
@@ -23,7 +24,7 @@ fn open(address: &str) -> Outcome<Reader> {
 fn a_raft_leader_crashes_while_it_plays_by_mouse_finger_and_keyboard() -> Outcome {
     let reader = open(RAFT)?;
     for way in ["mouse", "finger", "keyboard"] {
-        reader.follow(RAFT)?;
+        reader.follow(&format!("{RAFT}&at=end"))?;
         reader.press("play")?;
         reader.says(".player [name=play]", "Pause")?;
         let (x, y) = reader.centre(LEADER)?;
@@ -32,9 +33,9 @@ fn a_raft_leader_crashes_while_it_plays_by_mouse_finger_and_keyboard() -> Outcom
             "finger" => reader.tap_at(x, y)?,
             _ => reader.focus_on(LEADER).and_then(|()| reader.keys("{Enter}"))?,
         }
-        reader.says(".cues li:has(em)", "crashes")?;
+        reader.says(".cues .pressed", "crashes")?;
         // A slow machine may draw no frame while the votes travel, so the test waits for the row, which holds.
-        reader.says(".on-stage", "is elected")?;
+        reader.says(".subtitle", "is elected")?;
         reader.says("h1", "election")?;
         assert!(reader.address()?.contains(".kill.n"), "{way}");
         reader.press("undo")?;
@@ -48,13 +49,13 @@ fn a_link_opens_on_the_still_of_its_fact_with_few_controls() -> Outcome {
     let reader = open(KAFKA)?;
     for (width, height) in [(1280, 800), (390, 844)] {
         reader.size(width, height)?;
-        reader.follow(KAFKA)?;
+        reader.follow(&format!("{KAFKA}&at=end"))?;
         reader.says(CURRENT, "It is lost")?;
-        reader.says(".on-stage .start", "Play")?;
+        reader.says(".subtitle", "It is lost")?;
         let seen = reader.js(
             "const isShown = it => it.checkVisibility() && it.getBoundingClientRect().top < innerHeight; \
              const controls = [...document.querySelectorAll('main :is(button, select, input, a[href])')].filter(it => isShown(it) && !it.closest('.cues')); \
-             return [isShown(document.querySelector('h1')), controls.length <= 20 || controls.length, document.documentElement.scrollWidth <= innerWidth]",
+             return [isShown(document.querySelector('h1')), controls.length <= 12 || controls.length, document.documentElement.scrollWidth <= innerWidth]",
         )?;
         assert_eq!(seen, json!([true, true, true]), "at {width} px");
         reader.check_access()?;
@@ -63,16 +64,17 @@ fn a_link_opens_on_the_still_of_its_fact_with_few_controls() -> Outcome {
 }
 
 #[test]
-fn a_new_setting_shows_the_new_fact_and_the_tabs_keep_the_focus() -> Outcome {
+fn a_new_setting_shows_the_new_fact_and_the_menu_of_pictures_keeps_the_focus() -> Outcome {
     let reader = open(KAFKA)?;
-    reader.press("step-back")?;
-    reader.wait("another still", "!document.querySelector('.cues .fact [aria-current]')")?;
-    reader.press_words(".what-if", "acks = all")?;
-    reader.wait_for(".cues .fact:not(.harm) [aria-current]")?;
+    reader.focus_on("[name=instant]")?;
+    reader.keys("{ArrowLeft}")?;
+    reader.wait("another still", "!document.querySelector('.cues .fact[aria-current]')")?;
+    reader.press_words(".next", "acks = all")?;
+    reader.wait_for(".cues .fact:not(.harm)[aria-current]")?;
     for (name, picture) in [("story", ".told"), ("scale", "svg.sequence"), ("stage", ".on-stage")] {
         reader.press(name)?;
         reader.wait_for(picture)?;
-        assert_eq!(reader.js("return document.activeElement.name")?, name);
+        assert_eq!(reader.js("return document.activeElement.name")?, "picture");
     }
     assert!(!reader.address()?.contains("picture"));
     reader.check()
@@ -83,13 +85,13 @@ fn menus_write_pause_and_move_an_event() -> Outcome {
     let reader = open(KAFKA)?;
     reader.click_on("actor-0-0")?;
     reader.press_words(".menu", "Write x = 19")?;
-    reader.says(".cues li:has(em)", "x=19")?;
+    reader.says(".cues .pressed", "x=19")?;
     reader.focus_on(LEADER)?;
     reader.keys("m")?;
     reader.press_words(".menu", "Pause")?;
     reader.wait("the pause", "/put.x.19.*pause/.test(location.hash)")?;
-    reader.follow(KAFKA)?;
-    reader.find(".cues [data-part=event-0-1]")?.click()?;
+    reader.follow(&format!("{KAFKA}&at=end"))?;
+    reader.reveal(".script [data-part=event-0-1]")?.click()?;
     reader.press_words(".menu", "Later")?;
     reader.wait("the cut after the write", "/put.x.18.*cut/.test(location.hash)")?;
     reader.press_words(".menu", "Remove")?;

@@ -6,6 +6,7 @@
 mod access;
 mod address;
 mod breaking;
+mod calm;
 mod causes;
 mod challenges;
 mod cluster;

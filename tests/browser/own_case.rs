@@ -55,6 +55,7 @@ fn build(start: &str, actions: &[Do], headline: &str) -> Outcome<(Reader, State)
         format!("{headline} – Quorate")
     );
     reader.check_access()?;
+    reader.js("document.querySelector('.with-drawer [name=close-drawer]')?.click()")?;
     let state = State::open(&reader.address()?);
     reader.press("share")?;
     reader.says("#share-title", &format!("Share “{headline}”"))?;
@@ -75,7 +76,8 @@ fn cards(reader: &Reader) -> Outcome<Vec<String>> {
 fn seven_nodes_with_three_copies_and_two_down_at_quorum() -> Outcome {
     let actions = [Do::Pick("Nodes", "7 nodes"), Do::Click("n1"), Do::Click("n2")];
     let (reader, state) = build("racks", &actions, "With n1 and n2 down, 18 of 112 token ranges stop")?;
-    reader.says(".sentence", "QUORUM")?;
+    reader.tab("settings")?;
+    reader.says(".other-word option:checked", "QUORUM")?;
     let racks = state.run().racks().ok_or("no racks")?;
     let table = racks.table();
     assert!((0..racks.len()).all(|at| table.replicas(at).len() == 3));
@@ -120,7 +122,7 @@ fn raft_with_three_servers_and_one_failed_link() -> Outcome {
 #[test]
 fn raft_with_five_where_an_entry_reaches_one_follower_before_two_servers_crash() -> Outcome {
     let actions = [
-        Do::Pick("Nodes", "5 servers"),
+        Do::Pick("Nodes", "5 nodes"),
         Do::Menu("actor-0-1", "Cut off S1 with client and S2"),
         Do::Crash("Crash S5"),
         Do::Write,

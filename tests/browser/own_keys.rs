@@ -58,7 +58,7 @@ fn typed_keys_appear_in_the_address_as_count_and_digest() -> Outcome {
     assert_eq!(address, format!("v=1&s=quarter&file=3.{:016x}", keys.digest));
     assert_eq!(reader.focus()?, "keys", "the focus comes back");
     // The keys must not appear in the address or in any request.
-    let sent = reader.js("return performance.getEntriesByType('resource').filter(entry => !/\\.(js|css|wasm|svg)$|glossary\\.txt$|search\\.json$/.test(entry.name)).length")?;
+    let sent = reader.js("return performance.getEntriesByType('resource').filter(entry => !/\\.(js|css|wasm|svg|woff2)$|glossary\\.txt$|search\\.json$/.test(entry.name)).length")?;
     assert_eq!(sent, 0);
     reader.check()
 }

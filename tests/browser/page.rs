@@ -39,7 +39,7 @@ fn the_settings_come_into_view_on_a_phone() -> Outcome {
     let reader = Reader::blank()?;
     reader.width(390)?;
     reader.follow("")?;
-    reader.js("const button = document.querySelector('[name=settings]'); button.scrollIntoView(false); button.click()")?;
+    reader.tab("settings")?;
     reader.wait(
         "the first setting in the window",
         "document.querySelector('.settings .field')?.getBoundingClientRect().bottom < innerHeight",
@@ -58,13 +58,13 @@ fn the_site_works_under_any_path_and_host() -> Outcome {
 #[test]
 fn without_an_address_the_page_opens_an_example_that_is_easy_to_read() -> Outcome {
     let reader = Reader::open("")?;
-    reader.says("h1", "D joined and took 25%")?;
-    reader.says(".sentence", "1 copy")?;
+    reader.says("h1", "lost an acknowledged write")?;
+    reader.says(".on-stage", "Ann")?;
     assert_eq!(reader.address()?, "", "an empty address stays empty until something changes");
     reader.view("racks")?;
     reader.wait("the racks", "document.querySelector('svg.racks')")?;
     reader.js("history.back()")?;
-    reader.says("h1", "D joined and took 25%")?;
+    reader.says("h1", "lost an acknowledged write")?;
     assert_eq!(reader.address()?, "");
     Ok(())
 }

@@ -219,7 +219,7 @@ fn the_drawer_loads_when_it_opens_and_can_be_tried_again() -> Outcome {
         let reader = Reader::blank()?;
         block_part(&reader, part, earlier)?;
         reader.follow(&format!("v=1&s={example}"))?;
-        reader.press("settings")?;
+        reader.tab("settings")?;
         reader.says(".drawer .loading", "could not be loaded")?;
         reader.find(".stage svg")?;
         block(&reader, &[])?;

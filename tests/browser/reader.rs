@@ -73,8 +73,14 @@ impl Reader {
 
     /// Presses the first button with this name, and waits until the view or dialog that it opens has loaded.
     pub(crate) fn press(&self, name: &str) -> Outcome {
-        if ["reset", "help"].contains(&name) {
-            self.press("menu")?;
+        let is_missing = self.js(&format!("return !document.querySelector('button[name={name}]')"))? == true;
+        match name {
+            "reset" | "help" | "redo" | "theme" | "new" if is_missing => self.press("menu")?,
+            "stage" | "story" | "scale" | "present" if is_missing => self.press("picture")?,
+            "start-again" | "leave-challenge" => {
+                _ = self.js("document.querySelector('.task details')?.setAttribute('open', '')")?
+            }
+            _ => {}
         }
         self.reveal(&format!("button[name={name}]"))?.click()?;
         if ["examples", "new", "keys", "choose", "share"].contains(&name) {
@@ -108,33 +114,60 @@ impl Reader {
 
     /// Presses one of the buttons below the picture, such as "Add".
     pub(crate) fn act(&self, words: &str) -> Outcome {
-        self.press_words(".actions", words)
+        if self.js("return !!document.querySelector('.dock [name=add-menu]')")? == true {
+            self.press("add-menu")?;
+        } else if self.js("return !document.querySelector('.actions')")? == true {
+            self.tab("events")?;
+        }
+        let button = format!(
+            "[...document.querySelectorAll('[name=act]')].find(it => it.textContent.includes({words:?}))"
+        );
+        self.wait(&format!("a button «{words}»"), &button)?;
+        self.js(&format!("{button}.click()"))?;
+        self.idle()
     }
 
-    /// Opens a tab of the drawer.
+    /// Opens "Why", or a tab of "Edit".
     pub(crate) fn tab(&self, name: &str) -> Outcome {
-        self.js(
-            "document.querySelector('.drawer[hidden]') && document.querySelector('[name=settings]').click()",
-        )?;
-        self.settle()?;
-        self.js(&format!("document.querySelector('[name=tab-{name}]')?.click()"))?;
+        let opener = if name == "why" { "why" } else { "edit" };
+        // Both presses come before the next frame, so the editor of the first tab isn't loaded for another.
+        self.js_async(&format!(
+            "document.querySelector('[name={opener}][aria-expanded=false]')?.click(); await null; await null; \
+             document.querySelector('[name=tab-{name}]')?.click()"
+        ))?;
         self.idle()?;
         self.settle()
     }
 
     /// Changes a word of the sentence. `list` is the name that screen readers give its menu.
     pub(crate) fn pick(&self, list: &str, words: &str) -> Outcome {
-        let list = format!(".sentence select[aria-label={list:?}]");
+        let list = format!(":is(.sentence, .other-word) select[aria-label={list:?}]");
+        self.reveal(&list)?;
+        self.uncover(&list)?;
         let at = self.js(&format!(
             "return [...document.querySelector({list:?}).options].findIndex(it => it.text === {words:?}) + 1"
         ))?;
-        self.find(&format!("{list} option:nth-child({at})"))?.click()?;
+        self.find(&format!("{list} > option:nth-child({at})"))?.click()?;
         self.idle()
+    }
+
+    /// Closes the drawer if it hides a control.
+    fn uncover(&self, selector: &str) -> Outcome {
+        self.js(&format!("document.querySelector({selector:?}).checkVisibility() || document.querySelector('[name=close-drawer]').click()"))?;
+        self.settle()
     }
 
     /// Changes to another view, or another kind of replication.
     pub(crate) fn view(&self, id: &str) -> Outcome {
-        self.choose("kind", id)?;
+        if self.js("return !document.querySelector('select[name=kind]')?.checkVisibility()")? == true {
+            self.press("picture")?;
+        }
+        let in_menu = self.js("return !!document.querySelector('.menu [name=kind]')")? == true;
+        self.find(&format!(
+            "{} [name=kind] option[value={id}]",
+            if in_menu { ".menu" } else { ".sentence" }
+        ))?
+        .click()?;
         self.idle()
     }
 
@@ -161,19 +194,9 @@ impl Reader {
         self.reveal(&format!("select[name={list}] option[value={id}]"))?.click()
     }
 
-    /// Opens the list of examples. Narrow windows have its button in the menu.
-    pub(crate) fn browse(&self) -> Outcome {
-        if self.js("return document.querySelector('[name=examples]').checkVisibility()")? == true {
-            return self.press("examples");
-        }
-        self.press("menu")?;
-        self.press_words(".menu", "Open an example")?;
-        self.wait("the dialog", "document.querySelector('dialog[open]')")
-    }
-
     /// Opens an example from the list.
     pub(crate) fn open_example(&self, id: &str) -> Outcome {
-        self.browse()?;
+        self.press("examples")?;
         self.find(&format!("#example-{id}"))?.click()?;
         // Narrow windows have no preview, and open the example at once.
         self.settle()?;
@@ -183,6 +206,9 @@ impl Reader {
     /// Finds an element. If it isn't on the page, looks through the tabs of the drawer.
     pub(crate) fn reveal(&self, selector: &str) -> Outcome<Element<'_>> {
         self.idle()?;
+        if selector.contains("side-by-side") {
+            self.press("picture")?;
+        }
         for tab in ["settings", "why", "events"] {
             if self.js(&format!("return !document.querySelector({selector:?})"))? == true {
                 self.tab(tab)?;
@@ -231,22 +257,24 @@ impl Reader {
         self.says("h1", &quorate_figures::ring::headline(state.run()))?;
         self.says(".centre > :last-child text", &quorate_figures::ring::about_change(state.run()).number)?;
         self.rest()?;
-        // The page has counted the keys, and `second` hasn't.
+        // Only the page has counted the keys, so that sentence is left out of both.
         let told = quorate_figures::ring::second(state.run(), None);
-        let shown = self.text(".second")?;
-        let counted = told
-            .split_once('…')
-            .map(|(_, rest)| format!("{} {rest}", shown.split_inclusive(". ").next().unwrap_or_default()));
-        self.has_second_of(&counted.unwrap_or(told))?;
+        let is_counted = told.contains('…');
+        self.has_sentences_of(&told, |sentence| {
+            !(is_counted && sentence.contains(" key") && sentence.contains("changed"))
+        })?;
         self.has_address_of(state)
     }
 
-    /// Fails unless there is a text below the headline, and each of its sentences is one of these. "Why" has the others.
+    /// Fails unless each sentence below the headline is one of these. "Why" has the others.
     pub(crate) fn has_second_of(&self, whole: &str) -> Outcome {
+        self.has_sentences_of(whole, |_| true)
+    }
+
+    fn has_sentences_of(&self, whole: &str, counts: impl Fn(&&str) -> bool) -> Outcome {
         let (shown, whole) = (self.text(".second")?, whole.replace('\u{202f}', " "));
-        if shown.is_empty() != whole.is_empty()
-            || !shown.split_inclusive(". ").all(|sentence| whole.contains(sentence.trim()))
-        {
+        let is_known = |sentence: &str| whole.contains(sentence.trim());
+        if shown.is_empty() != whole.is_empty() || !shown.split_inclusive(". ").filter(counts).all(is_known) {
             return Err(Failure::new(format!(
                 "the second sentence is «{shown}», which isn't from «{whole}»"
             )));

@@ -53,7 +53,7 @@ fn repeated_panics_reset_the_page_to_the_first_example() -> Outcome {
         reader.rest()?;
         reader.find(".lost button")?.click()?;
     }
-    reader.says("h1", "D joined")?;
-    reader.act("Add")?;
-    reader.says("h1", "E joined")
+    reader.says("h1", "lost an acknowledged write")?;
+    reader.press("why")?;
+    reader.says(".causes", "split")
 }

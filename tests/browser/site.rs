@@ -129,6 +129,7 @@ fn one_theme_is_for_all_pages() -> Outcome {
     page.go(&format!("{}play/", site()?.url()))?;
     assert_eq!(page.js(paper)?, dark, "before the playground has started");
     page.wait("the playground", "document.querySelector('#app:not([aria-busy])')")?;
+    page.find("[name=menu]")?.click()?;
     page.find("[name=theme]")?.click()?;
     assert_eq!(page.js(paper)?, light);
     page.back()?;

@@ -32,7 +32,7 @@ const SCRIPT: &str = "
     await until(progress);
     const first = progress();
     await until(() => progress() !== first);
-    const settings = document.querySelector('[name=settings]');
+    const settings = document.querySelector('[name=edit]');
     const was = settings.getAttribute('aria-expanded');
     settings.click();
     await until(() => settings.getAttribute('aria-expanded') !== was);

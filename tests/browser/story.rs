@@ -39,6 +39,7 @@ fn swipe(page: &Page, (x, from): (i64, i64), to: i64) -> Outcome {
 #[test]
 fn a_link_keeps_its_picture() -> Outcome {
     let reader = Reader::open(KAFKA)?;
+    reader.press("why")?;
     reader.says(".causes", "n1 crashes at 6")?;
     assert!(rows(&reader)?.contains("6 s: n1 crashes. Cause 1."), "{}", rows(&reader)?);
     reader.check_access()?;
@@ -75,6 +76,7 @@ fn a_row_moves_by_mouse_finger_and_keys() -> Outcome {
             "/put.x.18.*cut.*kill/.test(location.hash)",
         )?;
         if way != "keys" {
+            reader.press("why")?;
             reader.says(".causes", "You moved")?;
             reader.says("h1", "became the leader")?;
         }
@@ -92,6 +94,7 @@ fn an_added_event_gets_a_row() -> Outcome {
     reader.drag((x, y + 15), (x, y + 15))?;
     reader.press_words(".menu", "Crash n2")?;
     reader.wait("the crash", "/kill.leader.*kill.n2.*50s.get/.test(location.hash)")?;
+    reader.tab("events")?;
     reader.focus_on("[name=add-write]")?;
     reader.keys("{Enter}")?;
     for words in ["n2 crashes", "writes x=19"] {
@@ -114,7 +117,8 @@ fn pressing_a_request_follows_it() -> Outcome {
 #[test]
 fn a_cure_is_told_with_its_effect() -> Outcome {
     let reader = Reader::open(KAFKA)?;
-    reader.press_words(".what-if", "acks = all")?;
+    reader.press_words(".next", "acks = all")?;
+    reader.press("why")?;
     reader.says(".causes", "You set acks = all, so x=18 isn’t lost.")?;
     reader.check()
 }
@@ -126,7 +130,7 @@ fn the_chosen_one_of_two_setups_is_shared_and_can_be_kept() -> Outcome {
     reader.press("share")?;
     reader.says(".copy-line:has([name=copy-mermaid])", "title: 'Setup 2'")?;
     reader.keys("{Escape}")?;
-    reader.press("keep")?;
+    reader.reveal("[name=keep] + [name=keep]")?.click()?;
     reader.wait("one setup", "!document.querySelector('.pages')")?;
     reader.says("h1", "became the leader")?;
     reader.check()

@@ -20,7 +20,7 @@ fn editor_has(reader: &Reader, selector: &str) -> Outcome {
 /// Opens the tab, with the cursor at the end of the text.
 pub(crate) fn editing(address: &str) -> Outcome<Reader> {
     let reader = Reader::open(address)?;
-    reader.press("as-text")?;
+    reader.tab("text")?;
     reader.wait("the text", &format!("{CONTENT}?.textContent"))?;
     reader.js(&format!("{CONTENT}.focus()"))?;
     reader.keys("{Control+End}")?;
@@ -76,7 +76,7 @@ fn tab_takes_a_completion_and_escape_closes_the_drawer() -> Outcome {
 fn an_editor_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
     let reader = Reader::open("v=1&s=quarter")?;
     block(&reader, &["editor.js"])?;
-    reader.press("as-text")?;
+    reader.tab("text")?;
     reader.wait("the button", "document.querySelector('.text [name=load]')")?;
     block(&reader, &[])?;
     reader.press("load")?;
@@ -90,8 +90,10 @@ fn a_link_shows_its_title_its_captions_and_its_expectations() -> Outcome {
     let address = from_text(text).scenario.expect("a valid text").address();
     let reader = Reader::open(&address)?;
     reader.says(".own-title", "My outage")?;
-    reader.says(".next .expected .met", "no lost write")?;
-    reader.says(".next .expected .unmet", "no failover")?;
+    reader.says(".story .expected .unmet", "no failover")?;
+    assert!(!reader.text(".story")?.contains("no lost write"));
+    reader.press("why")?;
+    reader.says(".panel .expected .met", "no lost write")?;
     reader.check_access()?;
     reader.press("present")?;
     reader

@@ -105,6 +105,7 @@ fn a_new_failure_is_in_the_link_and_can_be_undone() -> Outcome {
     reader.focus_on(CLOCK)?;
     reader.keys("1")?;
     shows(&reader, &at(&start, 8))?;
+    reader.tab("events")?;
     reader.focus_on("button[name=add-crash]")?;
     reader.keys("{Enter}")?;
     reader.says(".menu h2", "Crash a node")?;
@@ -227,7 +228,7 @@ fn two_views_can_be_shown_side_by_side() -> Outcome {
     assert_eq!(reader.address()?, both.scenario().address());
     reader.check_access()?;
     reader.check()?;
-    reader.find("input[name=side-by-side]")?.click()?;
+    reader.reveal("input[name=side-by-side]")?.click()?;
     reader.wait("the ring alone", "!document.querySelector('svg.racks')")?;
     reader.check()
 }

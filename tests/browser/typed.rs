@@ -102,7 +102,8 @@ fn a_reload_opens_the_tab_with_the_text() -> Outcome {
 #[test]
 fn the_text_survives_another_page_and_back() -> Outcome {
     survives(|reader| {
-        reader.find("nav a[href='../learn/']")?.click()?;
+        reader.press("menu")?;
+        reader.find(".menu a[href='../learn/']")?.click()?;
         reader.wait("the lessons", "location.pathname.endsWith('/learn/')")?;
         reader.back()
     })

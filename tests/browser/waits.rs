@@ -46,7 +46,7 @@ fn every_challenge_shows_its_task_and_then_its_picture_without_webassembly() -> 
     assert!(links.len() >= 30);
     let seen = "const box = (selector) => [...document.querySelectorAll(selector)].find(it => it.checkVisibility()).getBoundingClientRect();
         const [task, picture] = [box('.brief'), box('.stage svg')];
-        return [task.bottom <= picture.top, picture.top < innerHeight - 100, picture.height > 100]";
+        return [task.bottom <= picture.top, picture.top - box('.lost').height < innerHeight - 100, picture.height > 100]";
     for (link, row) in links {
         reader.go(&link)?;
         reader.wait_for(".lost")?;

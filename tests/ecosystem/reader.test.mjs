@@ -44,14 +44,15 @@ test("a story is read row by row, and its crash can be moved", async (t) => {
   await pressUntil("Down", /\d\sms/, 1);
 });
 
-test("the stage names its servers, says what a press has done, and has its story as a list", async (t) => {
+test("the stage names its servers, says what a press has done, and tells its story on its slider", async (t) => {
   const { open, pressUntil, hear } = await orca(t);
   await open(`${site}play/#v=1&s=split-brain&modes=1`, "#app:not([aria-busy]) .on-stage");
   await pressUntil("1", /heading level 1/, 1);
   await pressUntil("Tab", /Crash/, 12);
   await pressUntil("Return", /^/, 1);
   await hear(/n1.*down|n1 crashes/);
-  await pressUntil("Tab", /writes x.*\d\sms|\d\sms.*writes x/, 24);
+  await pressUntil("Tab", /Time.*slider.*\d\sms/, 24);
+  await pressUntil("Left", /\d\sms: .*writes x/, 12);
 });
 
 test("the racks are a table", async (t) => {

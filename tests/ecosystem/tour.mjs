@@ -60,7 +60,7 @@ export function tour(page, site) {
       await changes(`${find(".stage")}.innerHTML`, () => page.press(find("[name=play]")));
     },
     async "the editor runs a typed line"() {
-      await page.press(find("[name=as-text]"));
+      await page.press(find("[name=edit]"));
       await page.press(inside(".editor", ".cm-line"));
       await page.chord(KEY.control, KEY.end);
       await page.key(`${KEY.enter}at 140 ms n3 crashes `);

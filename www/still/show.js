@@ -10,12 +10,12 @@ const SPARE = 2 * (MARGIN - 3);
 
 const style = new CSSStyleSheet();
 // The transition tells us when the page changes its theme.
-style.replaceSync(`.still { --paper: #fff; --ink: #14171f; --soft: #525966; --edge: #7b8290; --line: #d8dbe2; --accent: #1d44c4; --probe: #fff;
+style.replaceSync(`.still { --paper: #fff; --ink: #151a2b; --soft: #535b73; --edge: #7a819a; --line: #d8dcec; --accent: #2b47d6; --probe: #fff;
   margin: 0; align-self: start; color: var(--ink); background: var(--paper); direction: ltr; text-align: left;
   font: 15px/1.2 var(--quorate-font, system-ui, sans-serif); letter-spacing: normal; border-radius: 8px; overflow: clip; position: relative; }
-@supports (color: light-dark(#000, #fff)) { .still { --paper: light-dark(#fff, #11141b); --ink: light-dark(#14171f, #eceef3);
-  --soft: light-dark(#525966, #a9b0bf); --edge: light-dark(#7b8290, #7f8797); --line: light-dark(#d8dbe2, #333947);
-  --accent: light-dark(#1d44c4, #9db4ff); --probe: light-dark(#fff, #000); } }
+@supports (color: light-dark(#000, #fff)) { .still { --paper: light-dark(#fff, #0b0d17); --ink: light-dark(#151a2b, #eef0f8);
+  --soft: light-dark(#535b73, #a8afc8); --edge: light-dark(#7a819a, #7e86a5); --line: light-dark(#d8dcec, #333b5a);
+  --accent: light-dark(#2b47d6, #a3b5ff); --probe: light-dark(#fff, #000); } }
 .still::after { content: ""; position: absolute; inset: 0; border: 1px solid var(--line); border-radius: inherit; pointer-events: none; }
 .still:not(:has(img)) { grid-row: 3; }
 .fit > .still { max-height: 100%; overflow-y: auto; }

@@ -1,6 +1,6 @@
-// Bundles the scripts of www/ that import libraries, collects the libraries' licences, and compiles the style sheets.
+// Bundles the scripts of www/ that import libraries, adds the font, collects their licences, and compiles the style sheets.
 // Usage: node bundle.mjs SITE_FOLDER
-import { readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { build } from "esbuild";
 import { ROOT } from "./scope.mjs";
@@ -21,8 +21,12 @@ const { metafile } = await build({
 rmSync(join(site, "search"), { recursive: true, force: true });
 
 const sheets = readdirSync(join(ROOT, "www")).filter((file) => file.endsWith(".css"));
-const joined = await build({ absWorkingDir: join(ROOT, "www"), entryPoints: sheets, outdir: site, bundle: true, write: false });
+const joined = await build({ absWorkingDir: join(ROOT, "www"), entryPoints: sheets, outdir: site, bundle: true, write: false, external: ["*.woff2"] });
 for (const { path, text } of joined.outputFiles) writeFileSync(path, await compiled(text));
+
+/** The typeface of headlines. Its name in the site is in header.css. */
+const FONT = "node_modules/@fontsource/bricolage-grotesque/files/bricolage-grotesque-latin-700-normal.woff2";
+copyFileSync(join(ROOT, FONT), join(site, "display.woff2"));
 
 /** @param {string} folder */
 function licence(folder) {
@@ -31,5 +35,5 @@ function licence(folder) {
   return `${folder.replace("node_modules/", "")}\n\n${readFileSync(join(ROOT, folder, file), "utf8")}`;
 }
 
-const folders = Object.keys(metafile.inputs).flatMap((file) => /^node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0] ?? []);
+const folders = [...Object.keys(metafile.inputs), FONT].flatMap((file) => /^node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0] ?? []);
 writeFileSync(join(site, "licenses.txt"), [...new Set(folders)].sort().map(licence).join("\n----\n\n"));

@@ -6,16 +6,16 @@ use std::path::{Path, PathBuf};
 use crate::build::files_under;
 use crate::failure::{Failure, Outcome, read, write};
 use crate::parts::Table;
-use crate::{root, security_policy};
+use crate::security_policy;
 
 /// The playground's path in the built site. Trunk, by contrast, serves `index.html` unchanged at the root.
 pub const PLAYGROUND: &str = "play/index.html";
 /// Each of these folders has a list, and a folder for each entry, whose page is the playground.
 const DRAWN: [&str; 2] = ["examples", "challenges"];
-/// A placeholder for the HTML that readers see while the program loads. A browser test checks that this HTML matches the
-/// program's first render.
+/// A placeholder for the HTML that readers see while the program loads.
 const START: &str = "<!-- start -->";
-const START_FILE: &str = "site/templates/playground.html";
+/// The page of the example that the playground shows without an address, as in `web/src/page/address.rs`.
+const OPENING: &str = "examples/booking/index.html";
 /// A placeholder for the tags that preload parts of the program. Only release builds are split into parts. It comes after all styles and
 /// scripts: over HTTP/1.1 a browser has only six connections, and the first picture must not wait for one.
 const FIRST_PARTS: &str = "<!-- first parts -->";
@@ -38,7 +38,9 @@ pub fn finish(folder: &Path, options: Options<'_>) -> Outcome {
     let template = without_trunk_tags(&read(&playground)?);
     let with_parts = |parts: &str| template.replace(FIRST_PARTS, &preloads(&table, parts));
     let html = one_folder_down(&with_parts("playground"));
-    write(&playground, html.replace(START, &read(&root().join(START_FILE))?))?;
+    let opening = read(&folder.join(OPENING))?;
+    let drawing = &opening[opening.find("<div").unwrap_or_default()..];
+    write(&playground, html.replace(START, &drawing.replace("href=\"../../", "href=\"../")))?;
     for list in DRAWN.map(|name| folder.join(name)) {
         let is_entry = |file: &&PathBuf| file.ends_with("index.html") && file.parent() != Some(&list);
         for file in files_under(&list)?.iter().filter(is_entry) {

@@ -62,6 +62,11 @@ pub(crate) fn has_reader_acted() -> bool {
     navigator_says("userActivation", "hasBeenActive")
 }
 
+/// True once the reader has pressed something, or has had time to take in the page's own picture. `www/early.js` keeps track.
+pub(crate) fn is_settled() -> bool {
+    matches!(document().query_selector(":root.settled"), Ok(Some(_)))
+}
+
 /// The width and height of the window without its scrollbars, in pixels.
 pub(crate) fn window_size() -> (f64, f64) {
     let root = document().document_element();

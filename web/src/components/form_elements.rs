@@ -8,6 +8,8 @@ use yew::prelude::*;
 
 /// The icon for closing a dialog.
 pub(crate) const CROSS: &str = "M5 5l10 10M15 5L5 15";
+/// The icon of a button that opens a menu.
+pub(crate) const CHEVRON: &str = "M5.5 8L10 12.5L14.5 8";
 /// The icon for undo.
 pub(crate) const UNDO: &str = "M9 7H5V3M5 7c2-3 5-4 8-3a6 6 0 1 1-7 9";
 

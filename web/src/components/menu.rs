@@ -121,7 +121,7 @@ pub(crate) fn use_popup<T: PartialEq + 'static>(of: T, point: (f64, f64)) -> Nod
             place_popup(&menu, point);
             // Focus the current choice, or the first button if there is none.
             let find = |selector| menu.query_selector(selector).ok().flatten();
-            if let Some(first) = find("[aria-current]").or_else(|| find("button")) {
+            if let Some(first) = find("[aria-current], [aria-pressed=true]").or_else(|| find("a, button")) {
                 focus(&first);
             }
         }
@@ -148,7 +148,8 @@ pub(crate) fn place_popup(menu: &HtmlElement, (at_x, at_y): (f64, f64)) {
     let (width, height) = (f64::from(menu.offset_width()), f64::from(menu.offset_height()));
     let (window_width, window_height) = crate::browser::window_size();
     let x = at_x.min(window_width - width - 8.0).max(8.0) - bounds.left();
-    let y = (at_y + 6.0).min(window_height - height - 8.0).max(8.0) - bounds.top();
+    let y = (at_y + 6.0).min(window_height - height - 8.0).max(8.0) - bounds.top()
+        + f64::from(parent.scroll_top());
     // Set the style through the DOM API, which the content security policy allows.
     let _ = style.set_property("left", &(px(x) + "px"));
     let _ = style.set_property("top", &(px(y) + "px"));

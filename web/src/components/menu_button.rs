@@ -59,7 +59,7 @@ fn Popup(PopupProps { name, title, point, on_close, children }: &PopupProps) -> 
     html! {
         <>
             <div class="veil" onclick={forward_click(on_close)} />
-            <div ref={root} class={classes!("menu", "wide", format!("{name}-menu"))} role="dialog" aria-label={title.clone()} {onkeydown}>{ children.clone() }</div>
+            <div ref={root} class={classes!("menu", "list", format!("{name}-menu"))} role="dialog" aria-label={title.clone()} {onkeydown}>{ children.clone() }</div>
         </>
     }
 }

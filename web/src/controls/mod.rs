@@ -1,6 +1,8 @@
 //! Controls for settings. A control's appearance, label and values come from the table of settings in core. Settings made up of
 //! several values have custom controls, listed in [`CLUSTER`], [`RACKS`], [`TIMELINE`] and so on.
 
+mod actions;
+mod bar;
 mod cluster;
 mod consensus;
 mod keys;
@@ -13,9 +15,11 @@ mod settings;
 mod slider;
 mod system;
 
+pub(crate) use actions::Actions;
+pub(crate) use bar::Bar;
 pub(crate) use keys::MissingKeys;
 pub(crate) use nodes::nodes;
-pub(crate) use sentence::{Actions, Sentence};
+pub(crate) use sentence::{Sentence, SentenceProps, kinds};
 pub(crate) use settings::Settings;
 
 use crate::{
@@ -136,13 +140,15 @@ pub(crate) struct ControlsProps {
 }
 
 impl ControlsProps {
-    /// The sentence and the buttons of the page's first view. Empty until that has loaded.
-    fn bar(&self, at_ns: u64) -> Vec<BarItem> {
+    /// The sentence of the page's first view. Empty until that has loaded.
+    pub(crate) fn bar(&self) -> Bar {
+        let at_ns = self.state.scenario().experiment().until_ns();
         let first = catalog::shown_entries(self.state.scenario())
             .next()
             .filter(|first| (first.check)(self.state.run()).is_ok());
         let view = first.and_then(|first| self.views.iter().find(|view| view.pane == first.pane));
-        view.map_or_else(Vec::new, |view| (view.bar)(&Results { at_ns, ..self.results.clone() }))
+        let items = view.map_or_else(Vec::new, |view| (view.bar)(&Results { at_ns, ..self.results.clone() }));
+        Bar::new(self.state.scenario(), items)
     }
 }
 

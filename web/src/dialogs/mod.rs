@@ -3,13 +3,11 @@
 mod examples;
 mod keys;
 mod lazy;
-mod new;
 mod share;
 
 pub(crate) use examples::examples_button;
 pub(crate) use keys::{KeysDialogProps, KeysProps};
 pub(crate) use lazy::LazyDialog;
-pub(crate) use new::new_button;
 pub(crate) use share::share_button;
 
 use crate::parts::{NotLoaded, part};
@@ -18,14 +16,12 @@ use yew::{html::BaseComponent, prelude::*, virtual_dom::VComp};
 
 pub(crate) struct Dialogs {
     examples: fn(examples::ExamplesProps) -> Html,
-    new: fn(new::NewProps) -> Html,
     share: fn(share::ShareProps) -> Html,
     pub(crate) keys: fn(KeysDialogProps) -> Html,
 }
 
 part!(dialogs: Dialogs = Dialogs {
     examples: draw::<examples::Examples>,
-    new: draw::<new::New>,
     share: draw::<share::Share>,
     keys: draw::<keys::KeysDialog>,
 });

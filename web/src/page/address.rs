@@ -12,10 +12,10 @@ use quorate_figures::Shared;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-/// Returns `address`, or a simple starter example if it is empty.
+/// Returns `address`, or the opening example if it is empty.
 pub(super) fn or_start(address: &str) -> &str {
-    // With one copy of each key, the ring has one arc that moves, and one number to understand.
-    const START: &str = "v=1&s=quarter&rf=1";
+    // `xtask/src/page.rs` puts the picture of the same example into the page.
+    const START: &str = "v=1&s=booking";
     if address.trim_start_matches(['#', '?']).is_empty() || address == super::present::QUERY {
         START
     } else {

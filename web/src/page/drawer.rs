@@ -1,49 +1,34 @@
-//! The drawer next to the picture, and the buttons that open it.
+//! The panels "Edit" and "Why". They take the place of the words, so the picture never moves.
 
 use super::{Frame, Tab, text::TextTab};
 use crate::{
     browser,
     components::{
-        Dispatch, focus,
-        form_elements::{CROSS, check, icon, icon_button},
+        focus,
+        form_elements::{CROSS, icon, icon_button},
         forward,
     },
-    controls::ControlsProps,
+    controls::{ControlsProps, SentenceProps},
     parts::use_loading,
-    state::{Action, State},
     views::{bundles::load_drawer, placeholder},
 };
-use quorate_figures::{catalog, view::Entry};
-use quorate_model::scenario::{Pane, Show};
-use std::{cell::Cell, rc::Rc};
+use quorate_figures::catalog;
+use quorate_model::scenario::Pane;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
-
-/// A button that opens a tab, or closes the drawer if that tab is open.
-pub(super) fn opener(
-    name: &'static str,
-    label: Html,
-    (tab, open): (Tab, Option<Tab>),
-    on_tab: &Callback<Option<Tab>>,
-) -> Html {
-    let is_open = open == Some(tab);
-    let onclick = on_tab.reform(move |_| (!is_open).then_some(tab));
-    html! { <button type="button" {name} class="labelled" aria-expanded={is_open.to_string()} {onclick}>{ label }</button> }
-}
 
 #[derive(Properties, PartialEq)]
 pub(super) struct DrawerProps {
     pub(super) frame: Frame,
     pub(super) controls: ControlsProps,
-    pub(super) on_tab: Callback<Option<Tab>>,
+    pub(super) sentence: SentenceProps,
     /// Hears that the contents have loaded.
     pub(super) on_load: Callback<()>,
 }
 
 #[component]
-pub(super) fn Drawer(DrawerProps { frame, controls, on_tab, on_load }: &DrawerProps) -> Html {
-    let (root, filter) = (use_node_ref(), use_state_eq(String::new));
-    let alone = use_memo((), |()| Cell::new(None));
+pub(super) fn Drawer(DrawerProps { frame, controls, sentence, on_load }: &DrawerProps) -> Html {
+    let (root, filter, on_tab) = (use_node_ref(), use_state_eq(String::new), &frame.on_tab);
     use_focus(&root, frame.tab.is_some());
     let has_events = catalog::shown_entries(controls.state.scenario()).any(|view| view.has_player);
     let tab = |tab: Tab| {
@@ -58,13 +43,18 @@ pub(super) fn Drawer(DrawerProps { frame, controls, on_tab, on_load }: &DrawerPr
     let onkeydown = forward(on_tab, |event: KeyboardEvent| {
         (event.key() == "Escape" && !event.default_prevented() && !browser::has_open_dialog()).then_some(None)
     });
-    let is_settings = frame.tab == Some(Tab::Settings);
+    let (is_settings, is_why) = (frame.tab == Some(Tab::Settings), frame.tab == Some(Tab::Why));
     let has_timeline = controls.state.scenario().shows(Pane::Time);
     let is_waiting = frame.contents.is_none() && frame.tab.is_some_and(|tab| tab != Tab::Text);
+    let has_compare = frame.tab.is_some() && !is_why && !controls.state.scenario().is_challenge();
     html! {
-        <aside ref={root} class="drawer" aria-label="Settings and explanations" hidden={frame.tab.is_none()} {onkeydown}>
-            <div class="tabs">
-                { for Tab::ALL.into_iter().filter(|tab| has_events || *tab != Tab::Events).map(tab) }
+        <aside ref={root} class="drawer" aria-label={if is_why { "Why" } else { "Edit" }} hidden={frame.tab.is_none()} {onkeydown}>
+            <div class="head">
+                if is_why {
+                    <h2 tabindex="-1">{ "Why?" }</h2>
+                } else {
+                    <div class="tabs">{ for Tab::OF_EDIT.into_iter().filter(|tab| has_events || *tab != Tab::Events).map(tab) }</div>
+                }
                 { icon_button("close-drawer", "Close", icon(CROSS, "none"), false, on_tab.reform(|_| None)) }
             </div>
             <div class={classes!("panel", is_settings.then_some("settings"), (is_settings && !filter.is_empty()).then_some("filtered"))} role="group" aria-label={frame.tab.map(Tab::label)} tabindex="0">
@@ -72,13 +62,14 @@ pub(super) fn Drawer(DrawerProps { frame, controls, on_tab, on_load }: &DrawerPr
                     if is_waiting { <Loading key={u8::from(has_timeline)} {has_timeline} on_load={on_load.clone()} /> }
                     if let Some((Tab::Settings, contents)) = frame.open() {
                         <input type="search" name="filter" aria-label="Find a setting" placeholder="Find a setting" value={(*filter).clone()} {oninput} />
+                        if filter.is_empty() { { sentence.other_words() } }
                         { (contents.settings)(controls.clone(), (*filter).clone()) }
-                        { for side_by_side(&controls.state, &controls.dispatch, &alone).filter(|_| filter.is_empty()) }
                     }
                     if frame.tab == Some(Tab::Text) { <TextTab state={controls.state.clone()} dispatch={controls.dispatch.clone()} /> }
                 </div>
                 <div class="slot" ref={&frame.slots[0]} />
                 <div class="slot" ref={&frame.slots[1]} />
+                <div class="row compare">if has_compare { { sentence.compare_button() } }</div>
             </div>
         </aside>
     }
@@ -105,32 +96,7 @@ fn use_focus(root: &NodeRef, is_open: bool) {
         back.replace(browser::document().active_element());
     }
     use_effect_with(is_open, move |is_open| {
-        let chosen = || root.cast::<Element>()?.query_selector(".tabs [aria-pressed=true]").ok()?;
+        let chosen = || root.cast::<Element>()?.query_selector(".head :is(h2, [aria-pressed=true])").ok()?;
         if *is_open { chosen() } else { back.take() }.iter().for_each(focus);
     });
-}
-
-/// A checkbox for showing two views side by side. `None` if no second view suits the example.
-///
-/// `alone` remembers the view from before the box was checked, so that unchecking returns to it.
-fn side_by_side(state: &State, dispatch: &Dispatch, alone: &Rc<Cell<Option<Pane>>>) -> Option<Html> {
-    let scenario = state.scenario();
-    let (shown, others): (Vec<&Entry>, Vec<&Entry>) =
-        catalog::at_hand(scenario).into_iter().partition(|view| scenario.shows(view.pane));
-    let is_on = shown.len() > 1;
-    let views: Vec<&Entry> = if is_on { shown } else { shown.into_iter().chain(others).take(2).collect() };
-    let [first, second, ..] = views[..] else { return None };
-    let panes: Vec<Pane> = views.iter().map(|view| view.pane).collect();
-    let (both, main) = (Show::of(&panes)?, catalog::shown_entries(scenario).next()?.pane);
-    let alone = Rc::clone(alone);
-    let on_check = dispatch.reform(move |is_on: bool| {
-        let earlier = alone.replace(is_on.then_some(main)).filter(|pane| both.has(*pane));
-        Action::Show(if is_on { both } else { Show::only(earlier.unwrap_or(main)) })
-    });
-    Some(check(
-        "side-by-side",
-        &format!("{} and {} side by side", first.title, second.title),
-        is_on,
-        &on_check,
-    ))
 }

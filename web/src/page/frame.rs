@@ -1,30 +1,29 @@
 //! The parts of the playground's frame that its views can use.
 
-use crate::views::DrawerContents;
+use crate::{controls::Bar, views::DrawerContents};
 use quorate_figures::Shared;
 use std::cell::RefCell;
 use yew::prelude::*;
 
-/// A tab of the drawer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// What the drawer shows: "Why", or a tab of "Edit".
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Tab {
+    #[default]
+    Text,
     Settings,
     Events,
-    Text,
     Why,
-    Key,
 }
 
 impl Tab {
-    pub(super) const ALL: [Tab; 5] = [Tab::Settings, Tab::Events, Tab::Text, Tab::Why, Tab::Key];
+    pub(super) const OF_EDIT: [Tab; 3] = [Tab::Text, Tab::Settings, Tab::Events];
 
     pub(super) const fn label(self) -> &'static str {
         match self {
+            Tab::Text => "Text",
             Tab::Settings => "Settings",
             Tab::Events => "Events",
-            Tab::Text => "Text",
             Tab::Why => "Why",
-            Tab::Key => "Key",
         }
     }
 }
@@ -33,12 +32,15 @@ impl Tab {
 pub(crate) struct Frame {
     /// `None` while the drawer is closed.
     pub(crate) tab: Option<Tab>,
+    pub(crate) on_tab: Callback<Option<Tab>>,
     /// `None` until they have loaded.
     pub(crate) contents: Option<&'static DrawerContents>,
     /// Where the first and the second view put their part of that tab.
     pub(crate) slots: [NodeRef; 2],
     /// The first view leaves the page's title here.
     pub(crate) title: Shared<RefCell<String>>,
+    /// The sentence of the first view.
+    pub(crate) bar: Shared<Bar>,
     pub(crate) is_presenting: bool,
 }
 

@@ -1,10 +1,13 @@
+//! The buttons at the top of the playground, and the menu behind its name.
+
+use super::Tab;
 use crate::{
     browser,
     components::{
         Dispatch, MenuButton,
-        form_elements::{UNDO, button, icon, icon_button, on_click},
+        form_elements::{CHEVRON, UNDO, button, icon, icon_button, on_click},
     },
-    dialogs::{examples_button, new_button, share_button},
+    dialogs::{examples_button, share_button},
     state::{Action, State},
     views::bundles,
 };
@@ -17,95 +20,92 @@ use quorate_model::{
 use std::cell::RefCell;
 use yew::prelude::*;
 
-const REDO: &str = "M11 7h4V3M15 7c-2-3-5-4-8-3a6 6 0 1 0 7 9";
-const SEARCH: &str = "M9 3.5a5.5 5.5 0 1 0 0 11a5.5 5.5 0 1 0 0-11M13.2 13.2L17 17";
-/// The theme button's label and icon, a half-filled disc.
-const THEME: (&str, &str) =
-    ("Switch between light and dark", "M10 3a7 7 0 1 0 0 14a7 7 0 1 0 0-14M10 3v14a7 7 0 0 1 0-14");
-const MENU: &str = "M3 5.5h14M3 10h14M3 14.5h14";
+const PENCIL: &str = "M3.5 16.5l1-4L13 4l3 3l-8.5 8.5zM11 6l3 3";
+const FLAG: &str = "M5 17V3.5h10l-2.5 3.5L15 10.5H5";
+const PAGES: [(&str, &str); 5] = [
+    ("../", "Home"),
+    ("../learn/", "Learn"),
+    ("../challenges/", "Challenges"),
+    ("../examples/", "All examples"),
+    ("../tools/", "Tools"),
+];
 
-const PRESENT: &str = "M3 4h14v9H3zM10 13v3M7 16.5h6";
+#[derive(Properties, PartialEq)]
+pub(super) struct HeaderProps {
+    pub(super) state: Shared<State>,
+    pub(super) dispatch: Dispatch,
+    pub(super) title: Shared<RefCell<String>>,
+    pub(super) tab: Option<Tab>,
+    pub(super) on_tab: Callback<Option<Tab>>,
+    /// The menu of pictures.
+    pub(super) children: Html,
+}
 
-/// The site's header, with the buttons for the scenario. On narrow screens, most of them are only in the menu.
-pub(super) fn header(
-    state: &Shared<State>,
-    dispatch: &Dispatch,
-    title: &Shared<RefCell<String>>,
-    on_present: &Callback<bool>,
-) -> Html {
+#[component]
+pub(super) fn Header(HeaderProps { state, dispatch, title, tab, on_tab, children }: &HeaderProps) -> Html {
     let draw = Callback::from(|(scenario, width)| Box::pin(bundles::picture(scenario, width)) as _);
-    // `www/site.js` handles the theme and search buttons. We only need to clear any theme in the address, which would override
-    // the reader's new choice.
-    let forget_theme = on_click(dispatch, Action::Edit(Edit::set(key::THEME, Theme::Auto.id())));
     let content = {
-        let (state, dispatch) = (state.clone(), dispatch.clone());
-        Callback::from(move |close| menu(&state, &dispatch, &close))
+        let (state, dispatch, on_tab) = (state.clone(), dispatch.clone(), on_tab.clone());
+        Callback::from(move |close| menu(&state, &dispatch, &on_tab, &close))
     };
+    // "Edit" comes back with the tab that it had.
+    let (last_tab, editing) = (use_mut_ref(Tab::default), tab.filter(|tab| *tab != Tab::Why));
+    let next_tab = editing.unwrap_or(*last_tab.borrow());
+    last_tab.replace(next_tab);
+    let on_edit = on_tab.reform(move |_| editing.is_none().then_some(next_tab));
     let is_challenge = state.scenario().is_challenge();
     html! {
         <header class="top">
             <a class="skip" href="#main">{ if is_challenge { "Skip to the task" } else { "Skip to the picture" } }</a>
-            <div class="site">
-                <a class="mark" href="../" aria-label="Quorate">{ logo() }<span>{ "Quorate" }</span></a>
-                <nav aria-label="Site">
-                    <a href="../learn/">{ "Learn" }</a>
-                    <a href="../challenges/" aria-current={is_challenge.then_some("true")}>{ "Challenges" }</a>
-                    <a href="../examples/">{ "Examples" }</a>
-                    if is_challenge { <a href="../play/">{ "Playground" }</a> } else { <a aria-current="page">{ "Playground" }</a> }
-                    <a href="../tools/">{ "Tools" }</a>
-                </nav>
-                <div class="acts">
-                    if !is_challenge {
-                        { new_button(dispatch) }
-                        { examples_button(state.scenario().preset(), dispatch, draw) }
-                    }
-                    { icon_button("undo", "Undo (Ctrl+Z)", icon(UNDO, "none"), !state.can_undo(), on_click(dispatch, Action::Undo)) }
-                    { icon_button("redo", "Redo (Ctrl+Shift+Z)", icon(REDO, "none"), !state.can_redo(), on_click(dispatch, Action::Redo)) }
-                    { icon_button("search", "Search, or ask a question", icon(SEARCH, "none"), false, Callback::noop()) }
-                    { icon_button("theme", THEME.0, icon(THEME.1, "currentColor"), false, forget_theme) }
-                    <button type="button" name="present" class="labelled" aria-label="Present" onclick={on_present.reform(|_| true)}>{ icon(PRESENT, "none") }<span>{ "Present" }</span></button>
-                    { share_button(state, bundles::shown(state.scenario()), title) }
-                    <MenuButton name="menu" class="icon" title="Menu" label={icon(MENU, "none")} {content} />
-                </div>
+            <MenuButton name="menu" class="brand" title="Quorate menu" label={html! { <>{ logo() }<span>{ "Quorate" }</span>{ icon(CHEVRON, "none") }</> }} {content} />
+            <div class="unscripted">{ pages() }</div>
+            if is_challenge {
+                <a class="button labelled" href="../challenges/">{ icon(FLAG, "none") }<span>{ "All challenges" }</span></a>
+            } else {
+                { examples_button(state.scenario().preset(), dispatch, draw) }
+            }
+            { children.clone() }
+            <div class="acts">
+                { icon_button("undo", "Undo (Ctrl+Z)", icon(UNDO, "none"), !state.can_undo(), on_click(dispatch, Action::Undo)) }
+                if !is_challenge || state.typed().is_some() {
+                    <button type="button" name="edit" class="labelled" aria-expanded={editing.is_some().to_string()} onclick={on_edit}>{ icon(PENCIL, "none") }<span>{ "Edit" }</span></button>
+                }
+                { share_button(state, bundles::shown(state.scenario()), title) }
             </div>
         </header>
     }
 }
 
-fn menu(state: &State, dispatch: &Dispatch, close: &Callback<()>) -> Html {
+fn pages() -> Html {
+    html! { <nav aria-label="Site">{ for PAGES.map(|(href, label)| html! { <a {href}>{ label }</a> }) }</nav> }
+}
+
+fn menu(state: &State, dispatch: &Dispatch, on_tab: &Callback<Option<Tab>>, close: &Callback<()>) -> Html {
     // Close the menu first. Otherwise a dialog would later try to return the focus to a menu item that is gone.
-    let item = |name, class, label: &str, is_disabled, then: Callback<()>| {
+    let item = |name, label: &str, is_disabled, then: Callback<()>| {
         let close = close.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             close.emit(());
             let then = then.clone();
             Timeout::new(0, move || then.emit(())).forget();
         });
-        button(name, class, label.into(), is_disabled, onclick)
+        button(name, "", label.into(), is_disabled, onclick)
     };
-    let narrow = |label, name: &'static str, is_disabled| {
-        item(
-            "narrow",
-            "narrow",
-            label,
-            is_disabled,
-            Callback::from(move |()| browser::click(&format!(".acts > [name={name}]"))),
-        )
-    };
-    let is_challenge = state.scenario().is_challenge();
+    // `www/site.js` switches the theme. A theme in the address would override the reader's new choice.
+    let forget_theme = dispatch.reform(|()| Action::Edit(Edit::set(key::THEME, Theme::Auto.id())));
     html! {
         <>
-            if is_challenge {
-                { item("show-text", "", "Show as text", false, Callback::from(|()| browser::click(".more [name=as-text]"))) }
+            { pages() }
+            if state.scenario().is_challenge() {
+                <a href="../play/">{ "Playground" }</a>
+                { item("show-text", "Show as text", false, on_tab.reform(|()| Some(Tab::Text))) }
             } else {
-                { narrow("Open an example", "examples", false) }
+                { item("new", "New", false, Callback::from(|()| browser::click("button[name=examples]"))) }
+                { item("reset", "Start this example again", !state.is_changed(), dispatch.reform(|()| Action::Reset)) }
             }
-            { narrow("Search", "search", false) }
-            { narrow("Redo", "redo", !state.can_redo()) }
-            { narrow("Present", "present", false) }
-            { narrow(THEME.0, "theme", false) }
-            if !is_challenge { { item("reset", "", "Start this example again", !state.is_changed(), dispatch.reform(|()| Action::Reset)) } }
-            { item("help", "", "Help", false, Callback::from(|()| browser::open_dialog("help"))) }
+            { item("redo", "Redo", !state.can_redo(), dispatch.reform(|()| Action::Redo)) }
+            { item("theme", "Light or dark", false, forget_theme) }
+            { item("help", "Help", false, Callback::from(|()| browser::open_dialog("help"))) }
         </>
     }
 }

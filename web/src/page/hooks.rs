@@ -116,7 +116,7 @@ pub(super) fn use_page(
             let engines = if is_drawn { bundles::engines() } else { Engines::NONE };
             let state =
                 State::with(vocabulary::loaded(), (engines, bundles::find), &address).with_typed(typed());
-            let state = if is_drawn { state.without_playing() } else { state };
+            let state = if crate::browser::is_settled() { state.without_playing() } else { state };
             Page { shown: Shared::new(state), job: None, waiting: None }
         }
     });

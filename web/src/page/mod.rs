@@ -6,6 +6,7 @@ mod drawer;
 mod frame;
 mod header;
 mod hooks;
+mod picture_menu;
 mod playground;
 mod prefetch;
 mod present;

@@ -2,9 +2,10 @@ use super::{
     Frame, Tab,
     address::{or_start, use_address},
     challenge::{Challenge, Place},
-    drawer::{Drawer, opener},
-    header::header,
+    drawer::Drawer,
+    header::Header,
     hooks::{use_highlight, use_page, use_results, use_without_instant},
+    picture_menu::PictureMenu,
     prefetch::use_prefetch,
     present::use_present,
     problems::problems,
@@ -13,10 +14,10 @@ use crate::{
     browser::{self, entry},
     components::{
         Dispatch, Glossary, Instant, Shown,
-        form_elements::{button, icon, on_click},
+        form_elements::{button, on_click},
         use_choice, use_glossary,
     },
-    controls::{ControlsProps, MissingKeys, Sentence},
+    controls::{ControlsProps, MissingKeys, Sentence, SentenceProps},
     state::{Action, State},
     views::{EXTRAS, Explained, SpawnWorker, ViewProps, bundles, use_explanation, views},
 };
@@ -64,23 +65,24 @@ pub(crate) fn Playground(
     let update = use_force_update();
     let on_load = use_callback((), move |(), ()| update.force_update());
     let title = Shared(use_mut_ref(String::new));
-    let frame = Frame {
-        tab: tab.filter(|_| !is_presenting),
-        contents: bundles::drawer_of(state.scenario()),
-        slots: [use_node_ref(), use_node_ref()],
-        title: title.clone(),
-        is_presenting,
-    };
-    let top = use_memo((state.clone(), on_present.clone()), |(state, on_present)| {
-        let header = header(state, &dispatch, &title, on_present);
-        html! { <>{ header }{ problems(state.problems(), &dispatch) }{ notice(state, &dispatch) }</> }
-    });
     let controls = ControlsProps {
         views: bundles::shown(state.scenario()),
         state: state.clone(),
         results: results.clone(),
         dispatch: dispatch.clone(),
     };
+    let bar = Shared(use_memo(controls.clone(), ControlsProps::bar));
+    let frame = Frame {
+        tab: tab.filter(|_| !is_presenting),
+        on_tab: on_tab.clone(),
+        contents: bundles::drawer_of(state.scenario()),
+        slots: [use_node_ref(), use_node_ref()],
+        title: title.clone(),
+        bar: bar.clone(),
+        is_presenting,
+    };
+    let on_explain = use_callback(on_tab.clone(), |(), on_tab| on_tab.emit(Some(Tab::Why)));
+    let sentence = SentenceProps { bar, state: state.clone(), dispatch: dispatch.clone(), on_explain };
     let props = ViewProps {
         state: state.clone(),
         results,
@@ -94,39 +96,31 @@ pub(crate) fn Playground(
         widget: None,
     };
     let is_challenge = state.scenario().is_challenge();
-    let is_authors = is_challenge && state.typed().is_some();
     let is_side_by_side = catalog::shown_entries(state.scenario()).count() > 1;
-    let open = |name, tab, label| opener(name, label, (tab, frame.tab), &on_tab);
     html! {
-        <div class={classes!("quorate", "page", "fit", is_presenting.then_some("present"), is_challenge.then_some("challenge"), is_authors.then_some("authored"))}>
+        <div class={classes!("quorate", "page", "fit", is_presenting.then_some("present"), is_challenge.then_some("challenge"))}>
             <ContextProvider<Instant> context={instant}><ContextProvider<Glossary> context={glossary}><ContextProvider<Explained> context={explained}><ContextProvider<Shared<Shown>> context={shown}>
-                { (*top).clone() }
-                <MissingKeys state={state.clone()} dispatch={dispatch.clone()} />
+                <Header state={state.clone()} dispatch={dispatch.clone()} {title} tab={frame.tab} {on_tab}>
+                    <PictureMenu state={state.clone()} dispatch={dispatch.clone()} on_present={on_present.clone()} />
+                </Header>
+                <div class="notes">
+                    { problems(state.problems(), &dispatch) }
+                    { notice(&state, &dispatch) }
+                    <MissingKeys state={state.clone()} dispatch={dispatch.clone()} />
+                </div>
                 { progress.unwrap_or_default() }
-                <main id="main" class={classes!(is_side_by_side.then_some("two-columns"), frame.tab.map(|_| "with-drawer"), (frame.tab == Some(Tab::Text)).then_some("with-text"))}>
+                <main id="main" class={classes!(is_side_by_side.then_some("two-columns"), frame.tab.map(|_| "with-drawer"))}>
                     if is_challenge && !state.is_waiting() { <Challenge state={state.clone()} dispatch={dispatch.clone()} place={Place::Brief} /> }
-                    <div class="setup">
-                        <Sentence controls={controls.clone()} on_explain={on_tab.reform(|()| Some(Tab::Why))} />
-                        if !is_challenge { { open("settings", Tab::Settings, html! { <>{ icon(SLIDERS, "none") }<span>{ "Settings" }</span></> }) } }
-                    </div>
+                    <Sentence ..sentence.clone() />
                     { views(&props) }
                     if is_challenge { <Challenge {state} {dispatch} place={Place::Playground} /> }
-                    <div class="more">
-                        { open("why", Tab::Why, html! { <>{ "Why" }<span>{ ", step by step" }</span></> }) }
-                        { open("as-text", Tab::Text, html! { "As text" }) }
-                        { open("key-to-marks", Tab::Key, html! { <>{ "Key" }<span>{ "\u{a0}to the marks" }</span></> }) }
-                        if is_presenting { { button("leave", "", "Leave (Esc)".into(), false, on_present.reform(|_| false)) } }
-                    </div>
-                    <Drawer frame={frame.clone()} {controls} on_tab={on_tab.clone()} {on_load} />
+                    if is_presenting { { button("leave", "", "Leave (Esc)".into(), false, on_present.reform(|_| false)) } }
+                    <Drawer {frame} {controls} {sentence} {on_load} />
                 </main>
             </ContextProvider<Shared<Shown>>></ContextProvider<Explained>></ContextProvider<Glossary>></ContextProvider<Instant>>
         </div>
     }
 }
-
-/// The icon for the settings button: two sliders.
-const SLIDERS: &str =
-    "M4 6h5M13 6h3M4 14h3M11 14h5M9 6a2 2 0 1 0 4 0a2 2 0 1 0-4 0M7 14a2 2 0 1 0 4 0a2 2 0 1 0-4 0";
 
 /// Tells the reader when the page did something they may not expect. The element is always rendered, so that screen readers
 /// announce new text.

@@ -41,11 +41,12 @@ pub async fn start(
     is_first: bool,
 ) -> Result<(), String> {
     announce_panics();
+    let opened = super::address::or_start(&address);
     let Playground { add_views, start } = load_playground().await.map_err(|_| MISSING)?;
-    vocabulary::load_for(&address).await.map_err(|_| MISSING)?;
+    vocabulary::load_for(opened).await.map_err(|_| MISSING)?;
     add_views();
-    // The page's own picture stays until then. Without an example, that is a ring.
-    let scenario = vocabulary::loaded().parse(&address).scenario;
+    // The page's own picture stays until then.
+    let scenario = vocabulary::loaded().parse(opened).scenario;
     for entry in catalog::shown_entries(&scenario).filter(|entry| is_drawn || entry.pane == Pane::Ring) {
         // After a failure, the page says so in the view's place, and offers another try.
         let panes = bundles::needed_for(entry.pane, &scenario);

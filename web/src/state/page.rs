@@ -663,7 +663,8 @@ fn arrived(scenario: Scenario, address: &str) -> (Scenario, bool) {
     let (experiment, example) = (scenario.experiment(), scenario.example());
     let is_inherited = experiment.at_ns().is_some() && experiment.at_ns() == example.experiment().at_ns();
     let is_much_longer = experiment.until_ns() >= 2 * example.experiment().until_ns();
-    let has_story = !scenario.preset().is_blank() || !scenario.narration().captions.is_empty();
+    let has_events = !experiment.script_lines().is_empty() || !scenario.narration().captions.is_empty();
+    let has_story = !scenario.preset().is_blank() || has_events && !scenario.is_challenge();
     let may_play = has_story && (is_inherited || experiment.at_ns().is_none());
     (at_end(&scenario).filter(|_| is_inherited && is_much_longer).unwrap_or(scenario), may_play)
 }

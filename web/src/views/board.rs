@@ -4,7 +4,7 @@ use super::{
     ViewProps,
     player::{Player, keys, speed, use_player},
     script::Script,
-    section::{Parts, section, tabs, unscaled, use_stage},
+    section::{Parts, key, pages, section, unscaled, use_stage},
     surface::{Handlers, Surface},
     widget_control,
 };
@@ -18,6 +18,7 @@ use quorate_figures::{
     Shared,
     board::{Board, BoardView, Fit},
     picture::Part,
+    text::words_on_screen,
     view::Results,
 };
 use yew::prelude::*;
@@ -60,26 +61,44 @@ fn Figure(FigureProps { board: BoardView { view, draw, hint }, view: props }: &F
         if fit.pages.len() > 1 { whole.only(&fit.pages[*page]) } else { whole }
     }));
     let (picture, handlers) = use_board(&board, view.title, props.has_controls());
-    let labels = fit.pages.iter().enumerate().map(|(at, page)| {
-        let untitled = if at == 0 { "Overview" } else { "More" };
-        html! { <span>{ if page.title.is_empty() { untitled } else { &page.title } }</span> }
+    let titles = fit.pages.iter().enumerate().map(|(at, page)| match (at, page.title.as_str()) {
+        (0, "") => "Overview",
+        (_, "") => "More",
+        (_, title) => title,
     });
+    let titles: Vec<&str> = titles.collect();
+    let tab_words: usize =
+        titles.iter().filter(|_| titles.len() > 1).take(3).map(|title| words_on_screen(title)).sum();
+    let words = tab_words + words_on_screen(&track.position(track.until_ns()));
     let picture = unscaled(picture, board.height() * room.width / fit.format.width, fit.page_room(room));
-    let figure = html! { <div class="stage" ref={stage}>{ tabs(labels, page, &on_page.reform(Some)) }{ picture }</div> };
+    let figure = html! { <div class="stage" ref={stage}>{ pages(&titles, page, &on_page.reform(Some)) }{ picture }</div> };
     let setting = widget_control(props, &props.results, |panel| first_control(view, panel));
     let drawer = match props.tab() {
         Some(Tab::Settings) => {
             html! { <fieldset><legend>{ "Player" }</legend>{ speed(&playing) }</fieldset> }
         }
         Some(Tab::Events) => {
-            html! { <Script state={props.state.clone()} dispatch={props.dispatch.clone()} /> }
+            html! { <Script lane={None} state={props.state.clone()} dispatch={props.dispatch.clone()} /> }
         }
-        Some(Tab::Key) => html! { <p>{ *hint }</p> },
         _ => Html::default(),
     };
     let handlers = Handlers { on_key: keys::on_key(&playing.on_action), ..handlers };
-    let dock = html! { <>{ for setting }<Player {track} {playing} is_brief={!is_page} has_slider=true is_presenting={props.is_presenting()} /></> };
-    section(view, props, &props.results, Parts { figure, handlers, dock, drawer, ..Parts::default() })
+    let dock = html! { <>{ for setting }<Player {track} {playing} is_brief={!is_page} has_slider=true is_on_page={is_page} is_presenting={props.is_presenting()} /></> };
+    section(
+        view,
+        props,
+        &props.results,
+        Parts {
+            figure,
+            handlers,
+            dock,
+            controls: 2,
+            words,
+            drawer,
+            key: key(props, &[hint]),
+            ..Parts::default()
+        },
+    )
 }
 
 /// Draws a board, and connects its targets.

@@ -1,17 +1,18 @@
-//! The causes below the headline, the chips under "What if", and the steps in the tab "Why". They are found after the headline is
+//! The causes, the offers under "What if", and the steps in "Why". They are found after the headline is
 //! on the page, in slices, and never during a drag.
 
-use super::bundles;
+use super::{bundles, details::fold, offer::card};
 use crate::{
-    components::{Dispatch, form_elements::on_click},
+    components::Dispatch,
     parts::part,
-    state::{Action, CHECKED_SLICE, State},
+    state::{CHECKED_SLICE, State},
 };
 use gloo_timers::future::TimeoutFuture;
 use quorate_causes::causes::judging_panes;
 use quorate_figures::{
     Shared, catalog,
     explain::{checks, explain_run},
+    text::{Sentence, several},
     view::{Cause, Check, Explanation, View, WhatIf},
 };
 use quorate_model::{
@@ -139,31 +140,50 @@ fn proof(scenario: &Scenario) -> String {
     format!("#{}", scenario.address())
 }
 
+/// The causes, each with a link to the run that proves it.
 #[component]
 pub(super) fn Causes() -> Html {
-    let explained = use_context::<Explained>().unwrap_or_default();
     let item = |cause: &Cause| {
-        let href = proof(cause.comparison.as_ref().unwrap_or(&cause.proof));
-        html! { <li><span>{ cause.sentence.to_string() }{ " " }<a class="proof" {href} title="The run that proves this">{ "Proof" }</a></span></li> }
+        let compared = cause.comparison.as_ref().map(|both| html! { <>{ " " }<a href={proof(both)} class="proof" title="Both runs, side by side">{ "Proof" }</a>{ " ·" }</> });
+        let words = if compared.is_some() { "The run without it" } else { "Proof" };
+        let class = compared.is_none().then_some("proof");
+        html! { <li>{ cause.sentence.to_string() }{ for compared }{ " " }<a href={proof(&cause.proof)} {class}>{ words }</a></li> }
     };
+    let explained = use_context::<Explained>().unwrap_or_default();
     match explained {
         Explained::Absent => Html::default(),
         Explained::Pending => html! { <ol class="causes" aria-busy="true" /> },
-        Explained::Known(known) => {
-            html! { <ol class="causes" aria-label="Causes">{ for known.causes.iter().map(item) }</ol> }
-        }
+        Explained::Known(known) => html! {
+            <>
+                <ol class="causes" aria-label="Causes">{ for known.causes.iter().map(item) }</ol>
+                if !known.changes.is_empty() { <ul class="changes" aria-label="Your other changes">{ for known.changes.iter().map(item) }</ul> }
+                if known.is_cut_short { <p class="note">{ "This run is too large to try every possible cause." }</p> }
+            </>
+        },
     }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ChecksProps {
+    /// Leaves out those that are met.
+    #[prop_or_default]
+    pub(crate) only_open: bool,
 }
 
 /// Says whether the author's expectations are met.
 #[component]
-pub(crate) fn Checks() -> Html {
+pub(crate) fn Checks(ChecksProps { only_open }: &ChecksProps) -> Html {
     let known = use_known();
     let item = |check: &Check| {
         let class = check.is_met.map(|is_met| if is_met { "met" } else { "unmet" });
         html! { <li {class}>{ check.sentence.to_string() }</li> }
     };
-    let items: Vec<Html> = known.iter().flat_map(|it| &it.checks).map(item).collect();
+    let items: Vec<Html> = known
+        .iter()
+        .flat_map(|it| &it.checks)
+        .filter(|check| !only_open || check.is_met != Some(true))
+        .map(item)
+        .collect();
     html! { if !items.is_empty() { <ul class="expected" aria-label="Expectations">{ for items }</ul> } }
 }
 
@@ -175,42 +195,30 @@ pub(super) struct WhatIfsProps {
 #[component]
 pub(super) fn WhatIfs(WhatIfsProps { dispatch }: &WhatIfsProps) -> Html {
     let explanation = use_known();
-    let chip = |WhatIf { choice, result, .. }: &WhatIf| {
-        let onclick = on_click(dispatch, Action::Edits(choice.edits.clone().into()));
-        html! { <button type="button" name="what-if" {onclick}><strong>{ &choice.label }</strong>{ " " }<span>{ result.to_string() }</span></button> }
+    let offer = |WhatIf { choice, result, .. }: &WhatIf| {
+        card(("what-if", ""), choice, Some(result.to_string()), dispatch)
     };
-    let chips: Vec<Html> = explanation.iter().flat_map(|it| &it.what_ifs).map(chip).collect();
-    let changes = explanation
-        .iter()
-        .flat_map(|it| &it.changes)
-        .map(|it| html! { <li>{ it.sentence.to_string() }</li> });
-    let changes: Vec<Html> = changes.collect();
+    let offers: Vec<Html> = explanation.iter().flat_map(|known| &known.what_ifs).map(offer).collect();
     let no_cure = explanation.as_ref().map(|it| it.no_cure.to_string()).filter(|it| !it.is_empty());
     html! {
         <>
-            if !changes.is_empty() { <ul class="changes" aria-label="Your other changes">{ for changes }</ul> }
-            if !chips.is_empty() { <section class="what-if"><h2>{ "What if …" }</h2><div class="row">{ for chips }</div></section> }
+            if !offers.is_empty() { <section class="what-if"><h3 class="label">{ "What if" }</h3>{ for offers }</section> }
             if let Some(no_cure) = no_cure { <p class="note no-cure">{ no_cure }</p> }
         </>
     }
 }
 
-/// The way of the data, each cause with a link to its proof, and all facts.
+/// The way of the data, and all facts.
 #[component]
 pub(super) fn Steps() -> Html {
     let known = use_known();
     let Some(explanation) = known else { return Html::default() };
-    let Explanation { facts, causes, changes, steps, is_cut_short, .. } = &*explanation;
-    let item = |sentence: &quorate_figures::text::Sentence| html! { <li>{ sentence.to_string() }</li> };
-    let cause = |cause: &Cause| html! { <li>{ cause.sentence.to_string() }{ " " }<a href={proof(&cause.proof)}>{ "Open that run" }</a></li> };
+    let list = |all: &[Sentence]| html! { <ul>{ for all.iter().map(|sentence| html! { <li>{ sentence.to_string() }</li> }) }</ul> };
+    let Explanation { facts, steps, .. } = &*explanation;
     html! {
-        <section class="steps">
-            <Checks />
-            if !causes.is_empty() { <h2>{ "Causes" }</h2><ol>{ for causes.iter().map(cause) }</ol> }
-            if !changes.is_empty() { <h2>{ "Your other changes" }</h2><ul>{ for changes.iter().map(cause) }</ul> }
-            if *is_cut_short { <p class="note">{ "This run is too large to try every possible cause." }</p> }
-            if !steps.is_empty() { <h2>{ "Step by step" }</h2><ul>{ for steps.iter().map(item) }</ul> }
-            if facts.len() > 1 { <h2>{ "Everything that the checks found" }</h2><ul>{ for facts.iter().map(item) }</ul> }
-        </section>
+        <>
+            if !steps.is_empty() { { fold("steps", "Step by step", &several(steps.len() as u32, "step", "steps"), list(steps)) } }
+            if facts.len() > 1 { { fold("steps", "Everything that the checks found", "", list(facts)) } }
+        </>
     }
 }

@@ -75,27 +75,17 @@ fn Folded(FoldedProps { section }: &FoldedProps) -> Html {
 pub(super) struct KeyFigureProps {
     pub(super) view: &'static View,
     pub(super) results: Results,
-    /// Shown if the view has no key figure.
-    #[prop_or_default]
-    pub(super) children: Html,
 }
 
-/// The chart that goes with the headline. The drawer has room for its text too, and only that version brings the code for it.
+/// The chart that goes with the headline.
 #[component]
-pub(super) fn KeyFigure<const HAS_TEXT: bool>(
-    KeyFigureProps { view, results, children }: &KeyFigureProps,
-) -> Html {
+pub(super) fn KeyFigure(KeyFigureProps { view, results }: &KeyFigureProps) -> Html {
     let root = use_node_ref();
     let width = use_width(&root, 310);
     let section = use_memo((results.clone(), width), |(results, width)| {
-        let section = (view.key_figure)(results, f64::from(*width))?;
-        if HAS_TEXT {
-            return Some(draw(section));
-        }
-        let (heading, chart) = (heading(&section.title), chart(section.chart.as_ref()?));
-        Some(html! { <section class={section.name}>{ for heading }{ chart }</section> })
+        (view.key_figure)(results, f64::from(*width)).map(draw)
     });
-    html! { <div class="key-figure" ref={root}>{ children.clone() }{ for (*section).clone() }</div> }
+    html! { <div class="key-figure" ref={root}>{ for (*section).clone() }</div> }
 }
 
 pub(super) fn draw(section: Section) -> Html {

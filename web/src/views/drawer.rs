@@ -2,26 +2,40 @@
 
 use super::{
     ViewProps,
-    causes::{Steps, WhatIfs},
-    details::{Details, KeyFigure},
+    causes::{Causes, Checks, Steps, WhatIfs},
+    details::{Details, KeyFigure, fold},
     ring::{self, Companions},
-    story::try_next,
+    story::setups,
     tables::DataTables,
 };
 use crate::{
     browser,
-    components::{Prose, form_elements::button},
+    components::{
+        Prose,
+        form_elements::{button, choices},
+    },
     controls::{ControlsProps, Settings},
     page::Tab,
 };
-use quorate_figures::view::{Headline, Results, View};
+use quorate_figures::{
+    text::anchor,
+    view::{Headline, Results, View},
+};
+use quorate_model::real_systems::Footing;
 use yew::prelude::*;
+
+/// What a view's own component adds to a tab.
+pub(super) struct Own {
+    pub(super) edits: Html,
+    pub(super) sections: Html,
+    pub(super) key: Html,
+}
 
 pub(crate) struct DrawerContents {
     /// The settings that match a filter.
     pub(crate) settings: fn(ControlsProps, String) -> Html,
-    /// A view's share of a tab. The last argument is what its own component adds.
-    pub(super) of_view: fn(Tab, &'static View, &ViewProps, &Results, Html) -> Html,
+    /// A view's share of a tab.
+    pub(super) of_view: fn(Tab, &'static View, &ViewProps, &Results, Own) -> Html,
     pub(super) of_ring: fn(Tab, &Companions) -> Html,
 }
 
@@ -38,42 +52,64 @@ pub(super) static CONTENTS: DrawerContents = DrawerContents {
     of_ring: ring::in_drawer,
 };
 
-fn of_view(tab: Tab, view: &'static View, props: &ViewProps, results: &Results, own: Html) -> Html {
-    let is_first = props.level == 1;
+fn of_view(tab: Tab, view: &'static View, props: &ViewProps, results: &Results, own: Own) -> Html {
     match tab {
         Tab::Why => why(view, props, results, own),
-        Tab::Key if is_first => {
-            html! { <>{ own }<p>{ button("help", "", "All views and shortcuts".into(), false, Callback::from(|_| browser::open_dialog("help"))) }</p></> }
-        }
-        Tab::Settings | Tab::Events if is_first => own,
+        _ if props.level == 1 => html! { <>{ own.edits }{ own.sections }</> },
         _ => Html::default(),
     }
 }
 
-/// The tab "Why": the explanation, what the view adds, charts, and tables.
+/// The reasons first, then what to try, the charts, and folds with everything else.
 fn why(
     view: &'static View,
     ViewProps { state, level, dispatch, .. }: &ViewProps,
     results: &Results,
-    own: Html,
+    own: Own,
 ) -> Html {
-    let (example, Headline { second, more, .. }) = (state.scenario().preset(), view.whole_headline(results));
+    let (example, is_first, headline) =
+        (state.scenario().preset(), *level == 1, view.whole_headline(results));
+    let Headline { second, more, table, .. } = &headline;
     let because: Vec<String> =
-        (!more.is_empty()).then(|| more.into()).into_iter().chain((view.why)(results)).collect();
-    let about = (*level == 1 && !state.is_changed() && !example.is_blank()).then(|| {
+        (!more.is_empty()).then(|| more.to_string()).into_iter().chain((view.why)(results)).collect();
+    let about = (is_first && !state.is_changed() && !example.is_blank()).then(|| {
         let lesson = html! { <a href={format!("../learn/{}/", example.lesson)}>{ "Read the lesson" }</a> };
         html! { <section class="about"><h2>{ example.title }</h2><Prose paragraphs={vec![example.about.to_owned()]} /><p>{ lesson }</p></section> }
     });
+    let suggestions = (view.suggestions)(results);
+    let help = button(
+        "help",
+        "",
+        "All views and shortcuts".into(),
+        false,
+        Callback::from(|_| browser::open_dialog("help")),
+    );
     html! {
         <>
-            if *level > 1 { <h2>{ view.title }</h2> }
-            if *level == 1 { <Steps /> }
-            <section class="because"><p class="again">{ second.to_string() }</p><Prose paragraphs={because} /></section>
-            <div class="again">if *level == 1 { <WhatIfs dispatch={dispatch.clone()} /> }{ try_next((view.suggestions)(results), dispatch) }</div>
-            { own }
-            <KeyFigure<true> {view} results={results.clone()} />
+            if !is_first { <h2>{ view.title }</h2> }
+            <section class="because">
+                <Prose class="again" paragraphs={Vec::from_iter((!second.is_empty()).then(|| second.to_string()))} />
+                if is_first { <Causes /><Checks /> }
+                <Prose paragraphs={because} />
+                { for headline.evidence().into_iter().map(sources) }
+            </section>
+            { for table.iter().map(setups) }
+            { own.edits }
+            if is_first { <WhatIfs dispatch={dispatch.clone()} /> }
+            if !suggestions.is_empty() { <section class="try"><h3 class="label">{ "Try next" }</h3><div class="row">{ choices("next", suggestions, dispatch) }</div></section> }
+            <KeyFigure {view} results={results.clone()} />
+            { own.sections }
             { about.unwrap_or_default() }
-            <Details {view} results={results.clone()}><DataTables {view} results={results.clone()} /></Details>
+            <Details {view} results={results.clone()}>
+                if is_first { <Steps /> }
+                { fold("key-to-marks", "Key to the marks", "", html! { <>{ own.key }<p>{ help }</p></> }) }
+                <DataTables {view} results={results.clone()} />
+            </Details>
         </>
     }
+}
+
+fn sources(footing: &Footing) -> Html {
+    let href = format!("../evidence/#{}", anchor(footing.system.system().name));
+    html! { <p class="note sources">{ footing.sentence() }{ " " }<a {href}>{ "Sources" }</a></p> }
 }

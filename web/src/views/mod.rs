@@ -8,6 +8,7 @@ mod details;
 mod drawer;
 mod extras;
 mod loading;
+mod offer;
 mod player;
 mod quorums;
 mod racks;
@@ -26,7 +27,7 @@ pub(crate) use drawer::DrawerContents;
 pub(crate) use extras::{EXTRAS, Extras};
 pub(crate) use loading::placeholder;
 pub(crate) use player::{Command, Commands};
-pub(crate) use sequence::{load_stage, loaded_stage};
+pub(crate) use sequence::{DIAGRAMS, choosing, load_stage, loaded_stage};
 pub(crate) use stale_reads::SpawnWorker;
 pub(crate) use story::heading;
 
@@ -39,7 +40,7 @@ use quorate_figures::{
 };
 use quorate_model::{
     results::Run,
-    scenario::{DiagramKind, Pane, key},
+    scenario::{DiagramKind, Pane, Scenario, key},
     util::Named,
 };
 use std::rc::Rc;
@@ -113,19 +114,45 @@ impl ViewProps {
     /// The picture's room before it is measured. It follows `frame.css` and `figure.css`, which saves drawing it twice.
     fn first_room(&self, has_text_column: bool) -> Room {
         let Some(widget) = &self.widget else {
-            let (width, height) = crate::browser::window_size();
-            let (width, height) = if width < 800.0 {
-                (width - 16.0, height - 360.0)
-            } else {
-                let columns = catalog::shown_entries(self.state.scenario()).count().clamp(1, 2) as f64;
-                ((width - (0.28 * width).clamp(320.0, 400.0)) / columns - 32.0, height - 168.0)
-            };
-            return Room { width: width.round().max(120.0), height: Some(height.max(200.0)) };
+            let scenario = self.state.scenario();
+            let has_strip = is_replicated(scenario) && self.diagram() == DiagramKind::Stage;
+            return board_room(catalog::shown_entries(scenario).count().clamp(1, 2), has_strip);
         };
         let inside = widget.width.saturating_sub(38).max(120);
         let width = if has_text_column && widget.width >= 562 { (inside - 12) * 57 / 100 } else { inside };
         Room { width: width.into(), height: None }
     }
+}
+
+/// In a narrower window, the page scrolls. It must match `frame.css`.
+const PHONE_BELOW: f64 = 800.0;
+
+/// The room that `frame.css` gives a picture in this window.
+fn board_room(boards: usize, has_strip: bool) -> Room {
+    const GAP: f64 = 12.0;
+    const INSET: f64 = 16.0;
+    const TOP: f64 = 60.0;
+    const DOCK: f64 = 92.0;
+    const DOCK_WITH_STRIP: f64 = 148.0;
+    const AROUND_ON_PHONES: f64 = 420.0;
+    let (width, height) = crate::browser::window_size();
+    if width < PHONE_BELOW {
+        return Room {
+            width: (width - 2.0 * GAP).max(120.0),
+            height: Some((height - AROUND_ON_PHONES).clamp(340.0, 640.0)),
+        };
+    }
+    let rail = (0.3 * width).clamp(340.0, 440.0);
+    let dock = if has_strip { DOCK_WITH_STRIP } else { DOCK };
+    Room {
+        width: ((width - rail) / boards as f64 - GAP - 2.0 * INSET).round().max(120.0),
+        height: Some((height - 2.0 * GAP - TOP - dock).max(200.0)),
+    }
+}
+
+/// True if the first view tells a replicated run, which has several pictures.
+pub(crate) fn is_replicated(scenario: &Scenario) -> bool {
+    matches!(catalog::Kind::of(scenario).pane, Pane::Time | Pane::Leaders | Pane::Raft)
 }
 
 /// Settings for a view that is shown in an embedded widget.

@@ -5,7 +5,7 @@ use crate::{
     },
     state::{Action, State},
 };
-use quorate_figures::{Shared, text::shown_of, timeline::text};
+use quorate_figures::{Shared, picture::Part, text::shown_of, timeline::text};
 use quorate_model::scenario::{Edit, ScriptLine as Line};
 use yew::prelude::*;
 
@@ -13,13 +13,15 @@ const MAX: usize = 100;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct ScriptProps {
+    /// The lane of the picture, if its events have menus.
+    pub(super) lane: Option<u8>,
     pub(super) state: Shared<State>,
     pub(super) dispatch: Dispatch,
 }
 
 /// Lists the lines of the run's script, each with a remove button.
 #[component]
-pub(super) fn Script(ScriptProps { state, dispatch }: &ScriptProps) -> Html {
+pub(super) fn Script(ScriptProps { lane, state, dispatch }: &ScriptProps) -> Html {
     let (scenario, Instant(at_ns)) = (state.scenario(), use_context().unwrap_or(Instant(u64::MAX)));
     let lines = scenario.experiment().script_lines();
     let idle = scenario.experiment().ignored_lines(scenario.now());
@@ -34,7 +36,8 @@ pub(super) fn Script(ScriptProps { state, dispatch }: &ScriptProps) -> Html {
             false,
             on_click(dispatch, Action::Edit(Edit::RemoveLine(at))),
         );
-        html! { <li class={classes!(why.map(|_| "idle"), (line.at_ns > at_ns).then_some("later"))} aria-label={label}><span class="when">{ text::instant(line.at_ns) }</span><span>{ text::verb(scenario, &line.verb) }{ for note }</span>{ strike }</li> }
+        let menu = lane.map(|lane| html! { <button type="button" class="icon" data-part={Part::Event(lane, at as u32).name()} aria-label={format!("Move or change: {label}")}>{ "⋯" }</button> });
+        html! { <li class={classes!(why.map(|_| "idle"), (line.at_ns > at_ns).then_some("later"))} aria-label={label}><span class="when">{ text::instant(line.at_ns) }</span><span>{ text::verb(scenario, &line.verb) }{ for note }</span>{ for menu }{ strike }</li> }
     };
     let rest = (lines.len() > MAX).then(|| html! { <li>{ shown_of("Events", MAX, lines.len()) }</li> });
     let follows = lines.iter().filter(|line| line.at_ns > at_ns).count() as u32;

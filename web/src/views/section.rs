@@ -5,12 +5,21 @@ use super::{
     story::{Words, caption},
     surface::{Handlers, Surface},
 };
-use crate::components::use_room;
+use crate::{
+    components::{form_elements::Select, forward, use_room},
+    page::Tab,
+};
 use quorate_figures::{
     picture::Room,
     view::{Results, View},
 };
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
+
+/// Pictures have no use for more than this width and height.
+const AMPLE: (f64, f64) = (920.0, 600.0);
+const FOR_A_PROJECTOR: f64 = 1.25;
+const MOST_ENLARGED: f64 = 1.35;
 
 /// A view's figure and its other interactive parts.
 #[derive(Default)]
@@ -20,10 +29,14 @@ pub(super) struct Parts {
     pub(super) handlers: Handlers,
     /// The controls below the figure: the player, and in a widget the single control.
     pub(super) dock: Html,
-    /// A chart below the headline, if the view has no key figure.
-    pub(super) rail: Html,
-    /// The rows of a story that is on the stage. They take the place of the suggestions and the chart.
-    pub(super) rows: Option<Html>,
+    /// The number of controls in the dock of the playground.
+    pub(super) controls: usize,
+    /// The number of words in the dock and the tabs.
+    pub(super) words: usize,
+    /// Buttons with a `data-part` for the open tab of the drawer, such as "+ Write".
+    pub(super) edits: Html,
+    /// What the marks mean.
+    pub(super) key: Html,
     /// The view's additions to the open tab of the drawer.
     pub(super) drawer: Html,
     /// The instant that screen readers hear about, if it isn't that of the results.
@@ -59,18 +72,28 @@ pub(super) fn classes(view: &View) -> Classes {
     classes!("view", format!("{}-view", view.id()))
 }
 
-/// The room for a view's picture, and the element that has it. For a projector the room is smaller, so that the picture is enlarged.
+/// The room for a view's picture, and the element that has it. On a large board and for a projector the room is smaller than the
+/// element, so that the picture is enlarged.
 #[hook]
 pub(super) fn use_stage(props: &ViewProps, has_text_column: bool) -> (NodeRef, Room) {
     let stage = use_node_ref();
     let room = use_room(&stage, || props.first_room(has_text_column));
-    (stage, if props.is_large() && room.width > 600.0 { room.enlarged(1.25) } else { room })
+    let spare = room.height.filter(|_| props.widget.is_none());
+    let spare = spare.map_or(1.0, |height| (room.width / AMPLE.0).min(height / AMPLE.1));
+    let least = if props.is_large() && room.width > 600.0 { FOR_A_PROJECTOR } else { 1.0 };
+    let factor = spare.clamp(least, MOST_ENLARGED);
+    (stage, if factor > 1.0 { room.enlarged(factor) } else { room })
 }
 
 /// A picture is never shrunk to fit. If it is too tall for its room, it scrolls.
 pub(super) fn unscaled(picture: Html, height: f64, room: Room) -> Html {
     let is_tall = room.height.is_some_and(|room| height > room + 1.0);
     html! { <div class={classes!("rows", is_tall.then_some("tall"))} tabindex={is_tall.then_some("0")}>{ picture }</div> }
+}
+
+/// The paragraphs that explain a picture's marks, while "Why" is open.
+pub(super) fn key(props: &ViewProps, paragraphs: &[&'static str]) -> Html {
+    html! { if props.tab() == Some(Tab::Why) { { for paragraphs.iter().map(|text| html! { <p>{ *text }</p> }) } } }
 }
 
 /// Buttons that choose one of several pictures, if there is room for only one.
@@ -80,8 +103,31 @@ pub(super) fn tabs(
     on_choose: &Callback<usize>,
 ) -> Html {
     let tab = |(at, label): (usize, Html)| {
-        html! { <button type="button" name="page" aria-pressed={(at == chosen).to_string()} onclick={on_choose.reform(move |_| at)}>{ label }</button> }
+        html! { <button type="button" name="page" role="tab" aria-selected={(at == chosen).to_string()} onclick={on_choose.reform(move |_| at)}>{ label }</button> }
     };
     let tabs: Vec<Html> = labels.into_iter().enumerate().map(tab).collect();
-    html! { if tabs.len() > 1 { <div class="pages" role="group" aria-label="Parts of the picture">{ for tabs }</div> } }
+    html! { if tabs.len() > 1 { <div class="pages" role="tablist" aria-label="Parts of the picture">{ for tabs }</div> } }
+}
+
+/// Like [`tabs`]. With more than three pages, a list takes the place of the third tab.
+pub(super) fn pages(titles: &[&str], chosen: usize, on_choose: &Callback<usize>) -> Html {
+    const MOST_TABS: usize = 3;
+    let label = |title: &&str| html! { <span>{ *title }</span> };
+    if titles.len() <= MOST_TABS {
+        return tabs(titles.iter().map(label), chosen, on_choose);
+    }
+    let first = &titles[..MOST_TABS - 1];
+    let option = |(page, title): (usize, &&str)| html! { <option value={page.to_string()} selected={page == chosen}>{ *title }</option> };
+    let onchange =
+        forward(on_choose, |event: Event| event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok());
+    let value = if chosen < first.len() { String::new() } else { chosen.to_string() };
+    html! {
+        <div class="many-pages">
+            { tabs(first.iter().map(label), chosen, on_choose) }
+            <Select name="page" label="More parts of the picture" chosen={value} {onchange}>
+                <option value="" disabled=true selected={chosen < first.len()}>{ format!("{} more", titles.len() - first.len()) }</option>
+                { for titles.iter().enumerate().skip(first.len()).map(option) }
+            </Select>
+        </div>
+    }
 }

@@ -1,26 +1,62 @@
-//! The words next to a picture: the headline, and what to try next.
+//! The words next to a picture: the headline, and the text below it.
 
-use super::{
-    ViewProps,
-    causes::{Checks, Explained, WhatIfs},
-    details::KeyFigure,
-};
+use super::ViewProps;
 use crate::{
     browser,
-    components::{
-        Dispatch,
-        form_elements::{choices, refusal},
-    },
+    components::form_elements::{choices, refusal},
     state::State,
 };
 use quorate_figures::{
     Shared,
-    text::anchor,
+    text::words_on_screen,
     view::{Entry, Headline, Obstacle, Results, SetupRow, SetupTable, View},
 };
 use quorate_model::{real_systems::Footing, scenario::Scenario};
 use std::cell::RefCell;
 use yew::prelude::*;
+
+#[derive(Clone, PartialEq)]
+pub(super) struct OnPage {
+    /// Where the page keeps its title, if this headline gives it.
+    pub(super) title: Option<Shared<RefCell<String>>>,
+    /// The number of words that it may have. `None` for a headline on a board, which stands alone.
+    pub(super) room: Option<usize>,
+}
+
+/// The words around the playground's headline, as far as they fit. "Why" has the rest.
+pub(super) struct Fitted {
+    /// The question or the name above the headline.
+    topic: Option<String>,
+    second: String,
+    /// The number of words that are left.
+    pub(super) spare: usize,
+}
+
+impl Fitted {
+    pub(super) fn new(headline: &Headline, state: &State, room: usize) -> Self {
+        let own_title = state.scenario().narration().title.clone();
+        let always = headline
+            .evidence()
+            .into_iter()
+            .map(Footing::sentence)
+            .chain(own_title.clone())
+            .chain([headline.title.to_string()]);
+        let room = room.saturating_sub(always.map(|text| words_on_screen(&text)).sum());
+        // An example's name gives way to the first sentence of the reason.
+        let example = Some(state.scenario().preset()).filter(|example| {
+            let leaves_room =
+                !headline.second_within(room.saturating_sub(words_on_screen(example.title))).is_empty();
+            own_title.is_none()
+                && !example.is_blank()
+                && !state.is_changed()
+                && (leaves_room || headline.second_within(room).is_empty())
+        });
+        let room = room.saturating_sub(example.map_or(0, |example| words_on_screen(example.title)));
+        let topic = own_title.or(example.map(|example| example.title.into()));
+        let second = headline.second_within(room).to_string();
+        Fitted { topic, spare: room - words_on_screen(&second), second }
+    }
+}
 
 #[derive(Properties, PartialEq)]
 pub(super) struct WordsProps {
@@ -33,13 +69,13 @@ pub(super) struct WordsProps {
     /// Shows the example's title, and keeps the answer back.
     #[prop_or_default]
     pub(super) is_question: bool,
-    /// Where the page keeps its title, if this headline gives it.
+    /// `None` in widgets.
     #[prop_or_default]
-    pub(super) title: Option<Shared<RefCell<String>>>,
+    pub(super) on_page: Option<OnPage>,
     /// Replaces both sentences.
     #[prop_or_default]
     pub(super) own: Option<String>,
-    /// Content to show below the second sentence.
+    /// Content to show after the second sentence.
     #[prop_or_default]
     pub(super) children: Html,
 }
@@ -47,41 +83,47 @@ pub(super) struct WordsProps {
 /// A view's headline. If the last edit was rejected, the reason is shown too.
 #[component]
 pub(super) fn Words(
-    WordsProps { view, state, results, level, announced_ns, shown_ns, is_question, title, own, children }: &WordsProps,
+    WordsProps { view, state, results, level, announced_ns, shown_ns, is_question, on_page, own, children }: &WordsProps,
 ) -> Html {
     let headline = use_memo(results.clone(), |results| view.whole_headline(results));
-    let Headline { title: answer, second, table, .. } = &*headline;
+    let Headline { title: answer, harm, second, table, .. } = &*headline;
     let example = state.scenario().preset();
     let narration = state.scenario().narration();
     let usual =
         if state.is_changed() || example.is_blank() { answer.to_string() } else { example.title.into() };
     let name = narration.title.clone().unwrap_or(usual);
-    use_effect_with((title.clone(), name), |(title, name)| {
+    use_effect_with((on_page.as_ref().and_then(|page| page.title.clone()), name), |(title, name)| {
         if let Some(title) = title {
             name.trim_end_matches('.').clone_into(&mut title.borrow_mut());
             browser::document().set_title(&format!("{} – Quorate", title.borrow()));
         }
     });
+    let room = on_page.as_ref().map(|page| page.room);
+    let fitted = room.flatten().map(|room| Fitted::new(&headline, state, room));
     let (first, second) = if *is_question {
         (example.title.into(), String::new())
     } else if let Some(own) = own {
         (own.clone(), String::new())
     } else {
-        (answer.to_string(), second.to_string())
+        (
+            answer.to_string(),
+            fitted.as_ref().map_or_else(|| second.to_string(), |fitted| fitted.second.clone()),
+        )
     };
+    let topic = fitted.and_then(|fitted| fitted.topic).filter(|topic| *topic != first);
+    let (start, harm) = first.strip_suffix(harm).map_or((&first[..], ""), |start| (start, harm));
     // A drag would have screen readers start over with every step.
     let announced = Results { at_ns: announced_ns.unwrap_or(results.at_ns), ..results.clone() };
     let status = use_news((!state.is_dragging()).then(|| (view.announcement)(&announced)), state);
     html! {
         <>
             <div class={classes!("headline", length_class(&first))}>
-                { for narration.title.iter().filter(|_| title.is_some()).map(|it| html! { <p class="own-title">{ it }</p> }) }
-                { heading(*level, &first) }
+                if let Some(topic) = topic { <p class="own-title">{ topic }</p> }
+                { marked_heading(*level, html! { <>{ start }if !harm.is_empty() { <b>{ harm }</b> }</> }) }
                 { for caption(state.scenario(), shown_ns.unwrap_or(results.at_ns)) }
-                <p class="second">{ second }</p>
-                { for headline.evidence().into_iter().map(|footing| evidence(footing, title.is_some())) }
-                { for table.iter().filter(|_| !is_question && own.is_none()).map(setups) }
-                { children.clone() }
+                <div class="reason"><p class="second">{ second }</p>{ children.clone() }</div>
+                { for headline.evidence().into_iter().map(evidence) }
+                { for table.iter().filter(|_| on_page.is_none() && own.is_none()).map(setups) }
                 <p class="visually-hidden" role="status">{ status }</p>
             </div>
             { refusal(state.refusal().map(|text| format!("That doesn’t work: {text}."))) }
@@ -107,17 +149,12 @@ fn use_news(text: Option<String>, state: &State) -> String {
     }
 }
 
-/// The small line that says how we know. On the site, it leads to the sources.
-fn evidence(footing: &Footing, is_on_site: bool) -> Html {
-    let sources = is_on_site.then(|| format!("../evidence/#{}", anchor(footing.system.system().name)));
-    html! {
-        <p class={classes!("evidence", footing.is_textbook().then_some("textbook"))}>
-            if let Some(href) = sources { <a {href}>{ footing.sentence() }</a> } else { { footing.sentence() } }
-        </p>
-    }
+/// The small line that says how we know.
+fn evidence(footing: &Footing) -> Html {
+    html! { <p class={classes!("evidence", footing.is_textbook().then_some("textbook"))}>{ footing.sentence() }</p> }
 }
 
-fn setups(table: &SetupTable) -> Html {
+pub(super) fn setups(table: &SetupTable) -> Html {
     let row = |SetupRow { title, cells, is_bad }: &SetupRow| {
         html! { <tr class={is_bad.then_some("bad")}><th scope="row">{ title }</th>{ for cells.iter().map(|cell| html! { <td>{ cell }</td> }) }</tr> }
     };
@@ -146,47 +183,11 @@ fn length_class(title: &str) -> Option<&'static str> {
     }
 }
 
-#[derive(Properties, PartialEq)]
-pub(super) struct NextProps {
-    pub(super) view: &'static View,
-    pub(super) state: Shared<State>,
-    pub(super) results: Results,
-    pub(super) dispatch: Dispatch,
-    pub(super) is_question: bool,
-    /// The rows of a story, which replace the suggestions and the chart.
-    pub(super) rows: Option<Html>,
-    pub(super) children: Html,
-}
-
-/// Suggestions, and the chart that goes with the headline. Suggestions may take several runs, so they wait for the end of a drag.
-#[component]
-pub(super) fn Next(
-    NextProps { view, state, results, dispatch, is_question, rows, children }: &NextProps,
-) -> Html {
-    let settled = use_mut_ref(|| results.clone());
-    if !state.is_dragging() {
-        settled.replace(results.clone());
-    }
-    let suggestions = use_memo((settled.borrow().clone(), rows.is_some()), |(results, has_rows)| {
-        if *has_rows { Vec::new() } else { (view.suggestions)(results) }
-    });
-    let is_early = use_context::<Explained>() == Some(Explained::Pending) && !state.can_undo();
-    html! {
-        <div class={classes!("next", rows.is_some().then_some("with-rows"), is_early.then_some("early"), state.is_dragging().then_some("stale"), is_question.then_some("secret"))}>
-            <Checks />
-            { for rows.clone() }
-            <WhatIfs dispatch={dispatch.clone()} />
-            { try_next((*suggestions).clone(), dispatch) }
-            if rows.is_none() { <KeyFigure<false> {view} results={results.clone()}>{ children.clone() }</KeyFigure<false>> }
-        </div>
-    }
-}
-
-pub(super) fn try_next(suggestions: Vec<quorate_figures::view::Choice>, dispatch: &Dispatch) -> Html {
-    html! { if !suggestions.is_empty() { <section class="try"><h2>{ "Try next" }</h2><div class="row">{ choices("next", suggestions, dispatch) }</div></section> } }
-}
-
 pub(crate) fn heading(level: u8, text: &str) -> Html {
+    marked_heading(level, text.into())
+}
+
+fn marked_heading(level: u8, text: Html) -> Html {
     match level {
         1 => html! { <h1 tabindex="-1">{ text }</h1> },
         2 => html! { <h2>{ text }</h2> },

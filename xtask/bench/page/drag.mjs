@@ -26,7 +26,7 @@ export async function dragStep(page, site, example) {
   await page.goto(`${site.url}/examples/${example}/`);
   await settled(page);
   // Nothing is dragged on the stage.
-  if (await page.locator(".on-stage").count()) await page.click("[name=story]").then(() => settled(page));
+  if (await page.locator(".on-stage").count()) await page.click("[name=picture]").then(() => page.click("[name=story]")).then(() => settled(page));
   const cpu = await stopwatch(page), steps = [], loops = [];
   await page.evaluate(`${PAINTED}${LOOP}${PREPARE}; send("pointerdown", 0)`);
   // The first press makes the page fetch other parts.

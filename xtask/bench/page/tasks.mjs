@@ -36,7 +36,7 @@ async function* opened(visit, path) {
 async function* dragged(visit) {
   const { page } = visit;
   // Nothing is dragged on the stage.
-  if (await page.locator(".on-stage").count()) await page.click("[name=story]").then(() => visit.until(CALM));
+  if (await page.locator(".on-stage").count()) await page.click("[name=picture]").then(() => page.click("[name=story]")).then(() => visit.until(CALM));
   await page.evaluate(`window.send = (type, down) => {
     const mark = [...document.querySelectorAll(".stage svg :is([data-part^=event], [data-part^=arrowhead])")].findLast((it) => it.getClientRects().length);
     if (type === "pointerdown") window.from = mark.getBoundingClientRect();
@@ -59,7 +59,7 @@ async function* dragged(visit) {
 /** @type {(visit: Visit) => Actions} */
 async function* typed(visit) {
   const { page } = visit, editor = "document.querySelector('.editor')?.shadowRoot?.querySelector('.cm-content')";
-  await page.click("[name=as-text]");
+  await page.click("[name=edit]");
   await visit.until(`!!${editor}`);
   await page.evaluate(`${editor}.focus()`);
   await page.keyboard.press("Control+End");

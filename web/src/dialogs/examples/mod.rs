@@ -1,9 +1,10 @@
-//! The list of examples: search, topics, and a live picture of the chosen example. The focus stays in the search field, and the
+//! The dialog that opens something: a search, empty starts, topics, and a live picture of the chosen example. The focus stays in the search field, and the
 //! arrow keys change the selection.
 
 mod choice;
 mod found;
 mod preview;
+mod starts;
 
 use super::{Dialogs, LazyDialog};
 use crate::{
@@ -26,8 +27,6 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-/// The icon for the examples button: four squares.
-const GRID: &str = "M3.5 3.5h5v5h-5zM11.5 3.5h5v5h-5zM3.5 11.5h5v5h-5zM11.5 11.5h5v5h-5z";
 const GLASS: &str = "M8.5 3.5a5 5 0 1 0 0 10a5 5 0 1 0 0-10M12.5 12.5L17 17";
 /// The minimum window width for showing a preview of the chosen example. Must match `style.css`.
 const PREVIEW_PIXELS: f64 = 1_000.0;
@@ -45,7 +44,7 @@ pub(crate) fn examples_button(current: &'static Example, dispatch: &Dispatch, dr
         let content = Callback::from(move |dialogs: &'static Dialogs| (dialogs.examples)(props.clone()));
         html! { <LazyDialog {content} {on_close} /> }
     });
-    let label = html! { <>{ icon(GRID, "none") }<span>{ "Examples" }</span></> };
+    let label = html! { <>{ icon(GLASS, "none") }<span>{ "Examples" }</span></> };
     html! { <DialogButton name="examples" class="labelled" title="Examples" {label} {content} /> }
 }
 
@@ -117,14 +116,17 @@ pub(super) fn Examples(ExamplesProps { current, draw, dispatch, on_close }: &Exa
     html! {
         <dialog ref={dialog} class="browse" aria-labelledby="examples-title" onclose={on_close}>
             <div class="head">
-                <h2 id="examples-title">{ "Examples" }</h2>
+                <h2 id="examples-title" class="visually-hidden">{ "Examples" }</h2>
                 <label class="search">
                     { icon(GLASS, "none") }
                     <input ref={field.clone()} type="text" name="search" role="combobox" aria-label="Search examples" aria-autocomplete="list" aria-expanded={controls.is_some().to_string()} aria-controls={controls}
                         aria-activedescendant={chosen.map(|preset| option_id(preset.id))} {placeholder} value={choice.typed.clone()} autocomplete="off" spellcheck="false" {oninput} {onkeydown} />
                 </label>
+                // `www/site.js` opens the search of the whole site, with these words.
+                <button type="button" name="search" value={choice.typed.clone()} onclick={forward_click(&close)}>{ "Search lessons too" }</button>
                 { icon_button("close", "Close", icon(CROSS, "none"), false, forward_click(&close)) }
             </div>
+            { starts::starts(dispatch, &close) }
             { topics(&choice, &found.presets, &choose) }
             <div class="results" aria-busy={(found.typed != choice.typed).then_some("true")}>
                 <p role="status">{ count(&found, listed.len()) }</p>

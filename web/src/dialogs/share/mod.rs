@@ -43,6 +43,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{EventTarget, HtmlInputElement};
 use yew::prelude::*;
 
+/// An arrow that leaves a box.
+const SHARE: &str = "M10 12.5V3M6.5 6.5L10 3l3.5 3.5M4 10.5v6h12v-6";
+
 /// The button that opens the dialog. `views` are the views on the page.
 pub(crate) fn share_button(
     state: &Shared<State>,
@@ -60,7 +63,8 @@ pub(crate) fn share_button(
         let content = Callback::from(move |dialogs: &'static Dialogs| (dialogs.share)(props.clone()));
         html! { <LazyDialog {content} {on_close} /> }
     });
-    html! { <DialogButton name="share" class="primary" title="Share" label={html! { "Share" }} {content} /> }
+    let label = html! { <>{ icon(SHARE, "none") }<span>{ "Share" }</span></> };
+    html! { <DialogButton name="share" class="labelled" title="Share" {label} {content} /> }
 }
 
 #[derive(Clone, Properties, PartialEq)]

@@ -14,10 +14,10 @@ pub(super) fn Brief(ChallengeProps { state, .. }: &ChallengeProps) -> Html {
         let title = challenge.start.narration().title.as_deref().unwrap_or("Challenge");
         Some(html! {
             <section class={classes!("task", "brief", (challenge.terms.stops > 0).then_some("stops"))} aria-label="Your task" aria-describedby="task-words" tabindex="-1">
-                <h2>{ title }</h2>
-                <div id="task-words">{ goal(&challenge, &design_in(&challenge, scenario).0) }</div>
+                <p class="own-title">{ role(&challenge) }</p>
+                <h1 tabindex="-1">{ title }</h1>
+                <div id="task-words">{ goal(&challenge, &design_in(&challenge, scenario).0, false) }</div>
                 <button type="button" name="to-move" onclick={|_| focus_first_move()}>{ "Go to your move" }</button>
-                <a href="../challenges/">{ "All challenges" }</a>
             </section>
         })
     });
@@ -36,11 +36,15 @@ fn focus_first_move() {
     MOVES.iter().find_map(find).iter().for_each(focus);
 }
 
-pub(super) fn goal(challenge: &Challenge, design: &Scenario) -> Html {
+fn role(challenge: &Challenge) -> &'static str {
+    if challenge.terms.allows_faults() { "Break it" } else { "Defend it" }
+}
+
+pub(super) fn goal(challenge: &Challenge, design: &Scenario, has_role: bool) -> Html {
     let (terms, how_to) = (&challenge.terms, challenge::how_to(challenge, design));
     html! {
         <>
-            <p class="goal"><b>{ if terms.allows_faults() { "Break it. " } else { "Defend it. " } }</b>{ &terms.goal }</p>
+            <p class="goal">if has_role { <b>{ role(challenge) }{ ". " }</b> }{ &terms.goal }</p>
             if !how_to.is_empty() { <p class="how-to">{ how_to }</p> }
         </>
     }

@@ -125,8 +125,8 @@ fn use_siege(challenge: &Rc<Challenge>, design: &Scenario, page: &ChallengeProps
                 "0"
             };
             dispatch.emit(showing(&own, story, shown.scenario(), at));
-            // On a phone, the picture is above the card.
-            browser::scroll_to(".quorate.challenge .story");
+            // On a phone, the picture is below the card.
+            browser::scroll_to(".quorate.challenge .board");
         }
         report.set(Siege::Over(checks));
     });
@@ -257,27 +257,32 @@ fn Play(PlayProps { challenge, page: page @ ChallengeProps { state, dispatch, pl
     };
     html! {
         <section class={classes!("task", is_won.then_some("won"))} aria-label="The challenge">
-            if *place == Place::Widget { { brief::goal(challenge, design) } }
+            if *place == Place::Widget { { brief::goal(challenge, design, true) } }
             <div class="victory" role="status">if is_won { <Victory challenge={Rc::clone(challenge)} page={page.clone()} {id} design={design.clone()} checks={checks.clone()} /> }</div>
-            { choices(challenge, design, page) }
             if let Some(spent) = challenge::allowance(challenge, design).filter(|_| !is_won) { <p class="how"><b>{ spent }</b></p> }
             <div class="tests" aria-live={if has_acted { "polite" } else { "off" }} aria-busy={state.is_dragging().to_string()}>
                 // The first list is about another run than a defeat in the picture.
                 if is_shown { { list(if is_attacked { "To win, in a normal run" } else { "To win" }, false) } }
                 { list(if conditions.iter().all(is_fought) || !is_shown { "To win, under attack" } else { "And under attack" }, true) }
             </div>
+            { choices(challenge, design, page) }
             <div class="siege">
                 if let Some((name, label, onclick)) = main { { button(name, "primary", label.into(), false, onclick) } }
                 if matches!(siege, Siege::Running(..)) { <progress aria-label="Attacking" /> }
                 <span>{ status }</span>
             </div>
             <ol class="clues" aria-label="Clues" aria-live="polite">{ for terms.clues.iter().take(clues).map(|it| html! { <li>{ it }</li> }) }</ol>
-            <div class="row">
-                if !terms.clues.is_empty() { <button type="button" name="clue" aria-disabled={(clues >= terms.clues.len()).to_string()} onclick={on_clues.reform(move |_| clues + 1)}>{ clue }</button> }
-                { button("start-again", "", "Start again".into(), false, go(&challenge.start)) }
-                { leave(state, dispatch) }
+            <div class="help">
+                if !terms.clues.is_empty() { <button type="button" name="clue" class="link" aria-disabled={(clues >= terms.clues.len()).to_string()} onclick={on_clues.reform(move |_| clues + 1)}>{ clue }</button> }
+                <details>
+                    <summary>{ "More" }</summary>
+                    <div class="row">
+                        { button("start-again", "", "Start again".into(), false, go(&challenge.start)) }
+                        { leave(state, dispatch) }
+                    </div>
+                    if !rules.is_empty() { <h2>{ "The fixed settings" }</h2><dl>{ for rules }</dl> }
+                </details>
             </div>
-            if !rules.is_empty() { <details><summary>{ "The fixed settings" }</summary><dl>{ for rules }</dl></details> }
         </section>
     }
 }

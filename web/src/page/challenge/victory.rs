@@ -103,7 +103,7 @@ fn use_replays(props: &VictoryProps) -> Html {
         let onclick = Callback::from(move |_| {
             set_next.set(None);
             show.emit(at);
-            browser::scroll_to(".quorate.challenge .story");
+            browser::scroll_to(".quorate.challenge .board");
         });
         html! { <li><button type="button" name="replay" aria-pressed={(shown.unwrap_or(count) == at).to_string()} {onclick}>{ label }</button></li> }
     };

@@ -39,6 +39,8 @@ pub(super) struct PlayerProps {
     pub(super) is_brief: bool,
     /// False if the picture's axis is the slider. A caption then takes its place.
     pub(super) has_slider: bool,
+    /// The playground has no buttons for steps, unless it presents. Its keys take them.
+    pub(super) is_on_page: bool,
     /// If true, the steps go from caption to caption.
     pub(super) is_presenting: bool,
     /// Replaces the caption during a drag.
@@ -51,7 +53,7 @@ pub(super) struct PlayerProps {
 
 #[component]
 pub(super) fn Player(
-    PlayerProps { track, playing, is_brief, has_slider, is_presenting, hint, own_slider }: &PlayerProps,
+    PlayerProps { track, playing, is_brief, has_slider, is_on_page, is_presenting, hint, own_slider }: &PlayerProps,
 ) -> Html {
     let (at_ns, does) = (playing.at_ns, |action| playing.on_action.reform(move |_: MouseEvent| action));
     let (word, drawn, fill) = match playing.is_playing {
@@ -67,7 +69,7 @@ pub(super) fn Player(
     html! {
         <div class={classes!("player", is_brief.then_some("brief"))} role="group" aria-label="Player">
             <button type="button" name="play" class="primary" onclick={does(PlayerAction::Toggle)}>{ icon(drawn, fill) }<span>{ word }</span></button>
-            if !is_brief || !track.captions.is_empty() {
+            if (!is_on_page || *is_presenting) && (!is_brief || !track.captions.is_empty()) {
                 { icon_button("step-back", "Previous step (,)", icon(BACK, "none"), false, does(step(false))) }
                 { icon_button("step", "Next step (.)", icon(FORWARD, "none"), false, does(if is_talk && at_ns >= track.until_ns() { PlayerAction::Seek(0) } else { step(true) })) }
             }

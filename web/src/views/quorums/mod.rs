@@ -2,13 +2,12 @@
 
 use super::{
     ViewProps,
-    section::{Parts, section, tabs, use_stage},
+    section::{Parts, key, section, tabs, use_stage},
     widget_control,
 };
 use crate::{
     components::{Dispatch, Layer, figure, focus, forward, use_choice},
     controls::first_control,
-    page::Tab,
     state::Action,
 };
 use quorate_figures::{
@@ -64,9 +63,8 @@ pub(crate) fn QuorumsView(props: &ViewProps) -> Html {
             }
         </div>
     };
-    let drawer = html! { if props.tab() == Some(Tab::Key) { <p>{ KEY }</p> } };
     let dock = widget_control(props, &props.results, |panel| first_control(&VIEW, panel)).unwrap_or_default();
-    section(&VIEW, props, &props.results, Parts { figure, dock, drawer, ..Parts::default() })
+    section(&VIEW, props, &props.results, Parts { figure, dock, key: key(props, &[KEY]), ..Parts::default() })
 }
 
 #[derive(Properties, PartialEq)]

@@ -4,10 +4,9 @@ use super::layer;
 use crate::{
     components::use_choice,
     controls::nodes,
-    page::Tab,
     views::{
         ViewProps,
-        section::{Parts, section, unscaled, use_stage},
+        section::{Parts, key, section, unscaled, use_stage},
         surface::Handlers,
         widget_control,
     },
@@ -54,11 +53,11 @@ pub(super) fn KeysFigure(KeysProps { keys, view: props }: &KeysProps) -> Html {
         ..Handlers::default()
     };
     let figure = html! { <div class="stage" ref={stage}>{ unscaled(layer(picture), height, room) }</div> };
-    let drawer = if props.tab() == Some(Tab::Key) {
-        KEY.into_iter().map(|text| html! { <p>{ text }</p> }).collect()
-    } else {
-        Html::default()
-    };
     let dock = widget_control(props, &results, nodes).unwrap_or_default();
-    section(&VIEW, props, &results, Parts { figure, handlers, dock, drawer, ..Parts::default() })
+    section(
+        &VIEW,
+        props,
+        &results,
+        Parts { figure, handlers, dock, key: key(props, &KEY), ..Parts::default() },
+    )
 }

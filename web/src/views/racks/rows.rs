@@ -8,7 +8,7 @@ use crate::{
     state::Action,
     views::{
         ViewProps,
-        section::{Parts, section, unscaled, use_stage},
+        section::{Parts, key, section, unscaled, use_stage},
         surface::Handlers,
         tables::plain_table,
         widget_control,
@@ -29,10 +29,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 const KEY: [&str; 4] = [
-    "Each column is a server, and each row joins the copies of a partition. Rows with the same fate form a band, which says why. This view ignores timing: every running copy counts as up to date.",
-    "Press a server, a rack or a data centre to switch it off or on. Right-click or hold it for a menu. Press a stack or a dotted row for a list of its contents.",
-    "Drag a server to another rack, or a copy along its row. Drop a leader on another copy to hand over the lead.",
-    "With the keyboard: Enter switches, and M opens the menu. Space picks a server or a copy up, the arrow keys move it, and Space puts it down.",
+    "Each column is a node, and each row joins the copies of a partition. Rows with the same fate form a band, which says why. This view ignores timing: every running copy counts as up to date.",
+    "Press a node, a rack or a data centre to switch it off or on. Right-click or hold it for a menu. Press a stack or a dotted row for a list of its contents.",
+    "Drag a node to another rack, or a copy along its row. Drop a leader on another copy to hand over the lead.",
+    "With the keyboard: Enter switches, and M opens the menu. Space picks a node or a copy up, the arrow keys move it, and Space puts it down.",
 ];
 
 #[component]
@@ -126,13 +126,14 @@ pub(super) fn RowsFigure(props: &ViewProps) -> Html {
     } else {
         handlers
     };
-    let drawer = match props.tab() {
-        Some(Tab::Why) => why(run, racks, partition, dispatch),
-        Some(Tab::Key) => KEY.into_iter().map(|text| html! { <p>{ text }</p> }).collect(),
-        _ => Html::default(),
-    };
+    let drawer = html! { if props.tab() == Some(Tab::Why) { { why(run, racks, partition, dispatch) } } };
     let dock = widget_control(props, &props.results, |panel| first_control(&VIEW, panel)).unwrap_or_default();
-    section(&VIEW, props, &props.results, Parts { figure, handlers, dock, drawer, ..Parts::default() })
+    section(
+        &VIEW,
+        props,
+        &props.results,
+        Parts { figure, handlers, dock, drawer, key: key(props, &KEY), ..Parts::default() },
+    )
 }
 
 /// The rows for screen readers, which would read the picture as loose words.

@@ -22,18 +22,13 @@ pub(crate) struct Companions {
     pub(super) handlers: Handlers,
 }
 
-const KEY: [&str; 3] = [
+pub(super) const KEY: [&str; 3] = [
     "All keys are on a circle, and each segment belongs to a node. Follow the circle clockwise from a key, and the first node you meet stores it.",
     "Data that has just moved is marked outside the ring in the colour of its new node, and inside in that of its old one.",
     "Drag a token along the ring to move it, or off the ring to remove its node. Drag the “+” onto the ring to add a node there. Press a token or a segment for a menu with the same edits.",
 ];
 
-/// Each node's share of the ring, for the place below the headline.
-pub(crate) fn shares(props: &Companions) -> Html {
-    html! { if props.state.scenario().other().is_none() { <Owners ..props.clone() /> } }
-}
-
-/// The tab "Why" has the shares too, and the path of the followed key.
+/// "Why" has each node's share, and the path of the followed key.
 pub(crate) fn in_drawer(tab: Tab, props: &Companions) -> Html {
     let Companions { state, dispatch, handlers, .. } = props.clone();
     let run = state.run().clone();
@@ -45,8 +40,8 @@ pub(crate) fn in_drawer(tab: Tab, props: &Companions) -> Html {
                 <Walk {run} />
             </>
         },
-        Tab::Key => KEY.into_iter().map(|text| html! { <p>{ text }</p> }).collect(),
-        Tab::Settings | Tab::Events | Tab::Text => Html::default(),
+        Tab::Settings => html! { <Follow {run} {dispatch} is_brief=true /> },
+        Tab::Events | Tab::Text => Html::default(),
     }
 }
 

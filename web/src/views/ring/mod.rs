@@ -4,12 +4,12 @@ mod companions;
 mod figure;
 mod hashed_keys;
 
-pub(super) use companions::{Companions, in_drawer, shares};
+pub(super) use companions::{Companions, in_drawer};
 
 use self::figure::Drawn;
 use super::{
     ViewProps, bundles,
-    section::{Parts, section, use_stage},
+    section::{Parts, key, section, use_stage},
     surface::Handlers,
     widget_control,
 };
@@ -66,7 +66,6 @@ pub(crate) fn RingView(props: &ViewProps) -> Html {
         <div class="stage" ref={stage}>
             if let Some(still) = &*still { { static_figure("ring", still, ring::ring_description(run)) } } else {
                 <RingFigure run={run.clone()} drawn={Shared(drawn)} {highlighted} on_highlight={on_highlight.clone()} />
-                if props.widget.is_none() { <p class="share-line">{ ring::share_line(run) }</p> }
             }
         </div>
     };
@@ -77,14 +76,18 @@ pub(crate) fn RingView(props: &ViewProps) -> Html {
         dispatch: dispatch.clone(),
         handlers: handlers.clone(),
     };
-    let rail = props.extras.map(|extras| (extras.ring)(&companions)).unwrap_or_default();
     let open = props.frame.as_ref().and_then(Frame::open);
     let drawer = open.map(|(tab, contents)| (contents.of_ring)(tab, &companions)).unwrap_or_default();
     let results = Results { keys, user_keys: state.user_keys().cloned(), ..props.results.clone() };
     let dock = widget_control(props, &results, nodes).unwrap_or_default();
     // Use the playground's full version of this view if it has loaded, otherwise the reduced one for widgets.
     let view = bundles::find(Pane::Ring).unwrap_or(&IN_WIDGETS);
-    section(view, props, &results, Parts { figure, handlers, dock, rail, drawer, ..Parts::default() })
+    section(
+        view,
+        props,
+        &results,
+        Parts { figure, handlers, dock, drawer, key: key(props, &companions::KEY), ..Parts::default() },
+    )
 }
 
 fn handlers(

@@ -12,6 +12,7 @@ use crate::{
         board::Aside,
         player::{PlayerState, speed},
         script::Script,
+        section,
     },
 };
 use quorate_figures::{
@@ -31,12 +32,14 @@ pub(in crate::views) struct Opened<'a> {
     pub(in crate::views) playing: &'a PlayerState,
     /// `None` while the run is told as a story, or is on the stage.
     pub(super) scene: Option<&'a Scene>,
+    /// The setup whose events have menus in the list.
+    pub(super) lane: Option<u8>,
     pub(super) is_live: bool,
     pub(super) sight: Sight,
     pub(super) set_sight: &'a Callback<Sight>,
 }
 
-const ADDING: &str = "The buttons with a “+” add an event at the time shown, or at the end, after the last request has ended. “Add” also offers another key, a new client and a node that joins.";
+const ADDING: &str = "Under “Edit”, the buttons with a “+” add an event at the time shown, or at the end, after the last request has ended. “Add” also offers another key, a new client and a node that joins.";
 
 const EDITING: [&str; 5] = [
     "A card holds the last values of its node: dashed until they are saved, then solid. A client’s card holds the writes that got an “ok”.",
@@ -47,13 +50,13 @@ const EDITING: [&str; 5] = [
 ];
 
 const STAGE: [&str; 7] = [
-    "A disc is a server, filled with the value that a read would find there. A dashed chip is a value that it has received, but not applied.",
+    "A disc is a node, filled with the value that a read would find there. A dashed chip or a pale disc is a value that it has received, but not applied. A value that is struck through has lost.",
     "A crown marks the leader. A hollow crown marks a leader that has been replaced, and doesn’t know it.",
     "A ring is a timer. A leader’s ring is its lease. Any other ring drains while its owner hears nothing, and turns red before it runs out.",
-    "A count above a server says how many answers it has, and how many it needs.",
+    "A count above a node says how many answers it has, and how many it needs.",
     "Messages travel with a label. Small dots are heartbeats and repeats. A cross is where a message gets lost.",
-    "Press a server to crash or restart it, a link to cut or heal it, and a client to write or read. Undo takes a press back.",
-    "For more, open a server’s menu with a right click, a long press or the key M. The button “⋯” of a row moves or removes its event.",
+    "Press a node to crash or restart it, a link to cut or heal it, and a client to write or read. Undo takes a press back.",
+    "For more, open a node’s menu with a right click, a long press or the key M. It lets a follower lag, too. Hold a frame of the strip to move or remove its event.",
 ];
 
 const STORY: [&str; 6] = [
@@ -65,8 +68,24 @@ const STORY: [&str; 6] = [
     "Press a request to follow it, and again for its menu. Press any other row to see its messages to scale.",
 ];
 
-pub(in crate::views) fn contents(opened: &Opened<'_>) -> Html {
-    let &Opened { tab, sequence, props, at_ns, scene, .. } = opened;
+pub(in crate::views) fn contents(opened: &Opened<'_>) -> (Html, Html) {
+    (sections(opened), key(opened))
+}
+
+fn key(&Opened { tab, sequence, props, scene, is_live, .. }: &Opened<'_>) -> Html {
+    let Some(scene) = scene.filter(|_| tab == Tab::Why) else {
+        return section::key(props, if is_live { &STAGE } else { &STORY });
+    };
+    html! {
+        <>
+            <Layer layer={Shared::new(legend::list(&scene.lanes(), &scene.layout))} />
+            { section::key(props, &[sequence.key, &EDITING].concat()) }
+        </>
+    }
+}
+
+fn sections(opened: &Opened<'_>) -> Html {
+    let &Opened { tab, sequence, props, at_ns, lane, .. } = opened;
     match tab {
         Tab::Settings => settings(opened),
         Tab::Text => Html::default(),
@@ -75,17 +94,9 @@ pub(in crate::views) fn contents(opened: &Opened<'_>) -> Html {
             let draw = Callback::from(move |width| (sequence.aside)(&results, width));
             html! { <Aside {draw} state={props.state.clone()} dispatch={props.dispatch.clone()} /> }
         }
-        Tab::Key if let Some(scene) = scene => html! {
-            <>
-                <Layer layer={Shared::new(legend::list(&scene.lanes(), &scene.layout))} />
-                { for sequence.key.iter().chain(&EDITING).map(|text| html! { <p>{ *text }</p> }) }
-            </>
-        },
-        Tab::Key => if opened.is_live { &STAGE[..] } else { &STORY[..] }
-            .iter()
-            .map(|text| html! { <p>{ *text }</p> })
-            .collect(),
-        Tab::Events => html! { <Script state={props.state.clone()} dispatch={props.dispatch.clone()} /> },
+        Tab::Events => {
+            html! { <Script {lane} state={props.state.clone()} dispatch={props.dispatch.clone()} /> }
+        }
     }
 }
 

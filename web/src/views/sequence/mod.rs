@@ -8,7 +8,7 @@ mod pictures;
 mod rows;
 
 pub(super) use drawer::{Opened, contents};
-pub(crate) use pictures::{load_stage, loaded_stage};
+pub(crate) use pictures::{DIAGRAMS, choosing, load_stage, loaded_stage};
 
 use super::{
     ViewProps,
@@ -22,11 +22,13 @@ use crate::{
         form_elements::{button, on_click},
         use_choice,
     },
+    page::Tab,
     state::Action,
 };
 use diagram::{Diagram, Sight, use_scene};
 use quorate_figures::{
     picture::Part,
+    text::words_on_screen,
     timeline::{DiagramLayout, Lane, SequenceView, editor::ADDITIONS, text},
     view::Results,
 };
@@ -34,10 +36,14 @@ use quorate_model::scenario::{Edit, key};
 use rows::{Rows, use_told};
 use yew::prelude::*;
 
+/// The player of a diagram has a short caption.
+const CAPTION_WORDS: usize = 10;
+
 /// A sequence view, with what it has in the drawer. Widgets and a page that has just opened have editions without that.
 pub(crate) struct Edition {
     pub(crate) sequence: &'static SequenceView,
-    pub(super) drawer: fn(&Opened<'_>) -> Html,
+    /// Its sections in the open tab, and the key to its marks.
+    pub(super) drawer: fn(&Opened<'_>) -> (Html, Html),
 }
 
 impl PartialEq for Edition {
@@ -52,7 +58,7 @@ impl Edition {
     }
 
     pub(crate) const fn without_drawer(sequence: &'static SequenceView) -> Self {
-        Edition { sequence, drawer: |_| Html::default() }
+        Edition { sequence, drawer: |_| Default::default() }
     }
 
     pub(crate) fn draw(&'static self, view: ViewProps) -> Html {
@@ -65,7 +71,7 @@ impl Edition {
 struct SequenceProps {
     edition: &'static Edition,
     view: ViewProps,
-    /// The buttons that choose the picture.
+    /// A widget's buttons that choose the picture.
     choice: Html,
 }
 
@@ -121,7 +127,7 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
     let is_invited = is_page && !state.can_undo() && !playing.is_playing && hint.is_none();
     let lane_tabs = |chosen: usize| {
         let all = tabs(lanes.iter().map(|lane| lane_label(lane, at_ns)), chosen, &on_lane);
-        html! { <div class="setup-tabs">{ all }if is_editable && told.is_some() { { keep(&lanes[chosen], chosen) } }</div> }
+        html! { <div class="setup-tabs">{ all }if is_editable && !is_page && told.is_some() { { keep(&lanes[chosen], chosen) } }</div> }
     };
     let figure = html! {
         <div class={classes!("stage", hint.map(|_| "held"))} ref={stage}>
@@ -162,20 +168,22 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
         at_ns: described_ns,
         playing: &playing,
         scene: scene.as_ref(),
+        lane: told.as_ref().map(|told| told.lane as u8),
         is_live: false,
         sight,
         set_sight: &set_sight,
     });
-    let drawer = opened.as_ref().map(edition.drawer).unwrap_or_default();
+    let (drawer, key) = opened.as_ref().map(edition.drawer).unwrap_or_default();
     let is_question = playing.is_introducing
         && !state.is_changed()
         && headline.about_ns.is_some_and(|about_ns| at_ns < about_ns);
     let announced_ns = (!playing.is_introducing).then_some(described_ns);
     let dock = html! {
         <>
-            <Player {track} {playing} is_brief={!is_page} has_slider={!is_page} is_presenting={props.is_presenting()} {hint} />
+            <Player {track} {playing} is_brief={!is_page} has_slider={!is_page} is_on_page={is_page} is_presenting={props.is_presenting()} {hint} />
             { choice.clone() }
-            if is_page { <div class="additions" role="group" aria-label="Add an event">{ for (0..).zip(ADDITIONS).filter(|(at, _)| state.allows(Part::Addition(*at))).map(addition) }</div> }
+            // A challenge has no "Edit".
+            if is_page && scenario.is_challenge() { { additions(props) } }
         </>
     };
     section(
@@ -186,7 +194,11 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
             figure,
             handlers,
             dock,
+            controls: 1,
+            words: tab_words(&lanes, until_ns) + if is_page { CAPTION_WORDS } else { 0 },
+            edits: edits(props, &lanes),
             drawer,
+            key,
             announced_ns,
             shown_ns: Some(described_ns),
             is_question,
@@ -195,7 +207,35 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
     )
 }
 
-/// The diagram to scale has this button above each lane.
+/// The buttons for the open tab of the drawer, which the picture's handlers know.
+fn edits(props: &ViewProps, lanes: &[Lane<'_>]) -> Html {
+    let keep_only = |(lane, number): (&Lane<'_>, u8)| html! { <button type="button" name="keep" data-part={Part::Keep(number).name()}>{ format!("Keep only “{}”", lane.title) }</button> };
+    match props.frame.as_ref().and_then(|frame| frame.tab) {
+        _ if props.state.scenario().is_challenge() => Html::default(),
+        Some(Tab::Text | Tab::Events) => additions(props),
+        Some(Tab::Why) if lanes.len() > 1 => {
+            html! { <div class="row">{ for lanes.iter().zip(0..).map(keep_only) }</div> }
+        }
+        _ => Html::default(),
+    }
+}
+
+fn additions(props: &ViewProps) -> Html {
+    let allowed = (0..).zip(ADDITIONS).filter(|(number, _)| props.state.allows(Part::Addition(*number)));
+    html! { <div class="additions" role="group" aria-label="Add an event">{ for allowed.map(addition) }</div> }
+}
+
+/// The number of words in the tabs of these setups.
+fn tab_words(lanes: &[Lane<'_>], at_ns: u64) -> usize {
+    let words = |lane: &Lane<'_>| {
+        let verdict = text::verdict_and_number(lane, at_ns).into_iter().next();
+        words_on_screen(&lane.title)
+            + verdict.map_or(0, |fact| words_on_screen(&format!("{} {}", fact.number, fact.what)))
+    };
+    lanes.iter().filter(|_| lanes.len() > 1).map(words).sum()
+}
+
+/// A widget has this button next to its tabs.
 fn keep(lane: &Lane<'_>, number: usize) -> Html {
     html! { <button type="button" name="keep" data-part={Part::Keep(number as u8).name()} aria-label={format!("Keep only “{}”", lane.title)}>{ "Keep" }</button> }
 }

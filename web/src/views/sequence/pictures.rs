@@ -23,6 +23,14 @@ use std::cell::Cell;
 use web_sys::Element;
 use yew::prelude::*;
 
+pub(crate) const DIAGRAMS: [(DiagramKind, &str); 3] =
+    [(DiagramKind::Stage, "Live"), (DiagramKind::Story, "Story"), (DiagramKind::Scale, "To scale")];
+
+/// An address only names a picture that isn't the usual one.
+pub(crate) fn choosing(kind: DiagramKind, usual: DiagramKind) -> Edit {
+    Edit::set(key::PICTURE, if kind == usual { "auto" } else { kind.id() })
+}
+
 pub(crate) struct StagePart {
     draw: fn(SequenceProps) -> Html,
     pub(crate) camera: &'static Camera,
@@ -57,9 +65,9 @@ pub(super) fn Pictures(PicturesProps { edition, view }: &PicturesProps) -> Html 
     // A widget only offers the stage if its author has asked for it.
     let was_on_stage = use_memo((), |()| Cell::new(false));
     was_on_stage.set(was_on_stage.get() || shown == DiagramKind::Stage);
-    let has_stage = was_on_stage.get() || view.widget.is_none() && !view.state.scenario().is_challenge();
+    let has_stage = was_on_stage.get();
     let is_waiting = shown == DiagramKind::Stage && loaded_stage().is_none();
-    let choice = html! { if view.has_controls() { <Choice {shown} {usual} {has_stage} {is_waiting} {wants_focus} dispatch={view.dispatch.clone()} /> } };
+    let choice = html! { if view.has_controls() && view.widget.is_some() { <Choice {shown} {usual} {has_stage} {is_waiting} {wants_focus} dispatch={view.dispatch.clone()} /> } };
     let props = SequenceProps { edition, view: view.clone(), choice };
     match (shown, loaded_stage()) {
         (DiagramKind::Stage, Some(stage)) => (stage.draw)(props),
@@ -71,7 +79,7 @@ pub(super) fn Pictures(PicturesProps { edition, view }: &PicturesProps) -> Html 
                 edition.sequence.view,
                 view,
                 &results,
-                Parts { figure, dock: props.choice, rows: Some(Html::default()), ..Parts::default() },
+                Parts { figure, dock: props.choice, ..Parts::default() },
             )
         }
         _ => html! { <Sequence ..props /> },
@@ -91,7 +99,6 @@ fn Waiting(WaitingProps { on_load }: &WaitingProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct ChoiceProps {
     shown: DiagramKind,
-    /// An address only names a picture that isn't this one.
     usual: DiagramKind,
     has_stage: bool,
     is_waiting: bool,
@@ -115,18 +122,12 @@ fn Choice(ChoiceProps { shown, usual, has_stage, is_waiting, wants_focus, dispat
         });
     }
     let button = |(kind, label): (DiagramKind, &'static str)| {
-        let (edit, wants_focus, is_other) = (
-            Edit::set(key::PICTURE, if kind == *usual { "auto" } else { kind.id() }),
-            wants_focus.clone(),
-            kind != *shown,
-        );
+        let (edit, wants_focus, is_other) = (choosing(kind, *usual), wants_focus.clone(), kind != *shown);
         let onclick = dispatch.reform(move |_| {
             wants_focus.set(is_other);
             Action::Edit(edit.clone())
         });
         html! { <button type="button" name={kind.id()} aria-pressed={(kind == *shown).to_string()} {onclick}>{ label }</button> }
     };
-    let kinds =
-        [(DiagramKind::Stage, "Live"), (DiagramKind::Story, "Story"), (DiagramKind::Scale, "To scale")];
-    html! { <div class="picture-choice" role="group" aria-label="Picture" ref={root}>{ for kinds.into_iter().skip(usize::from(!has_stage)).map(button) }</div> }
+    html! { <div class="picture-choice" role="group" aria-label="Picture" ref={root}>{ for DIAGRAMS.into_iter().skip(usize::from(!has_stage)).map(button) }</div> }
 }

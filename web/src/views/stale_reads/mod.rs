@@ -5,7 +5,7 @@ mod trials;
 
 use super::{
     ViewProps,
-    section::{Parts, section, use_stage},
+    section::{Parts, key, section, use_stage},
     widget_control,
 };
 use crate::{
@@ -15,7 +15,6 @@ use crate::{
         forward,
     },
     controls::first_control,
-    page::Tab,
 };
 use quorate_figures::{
     Shared,
@@ -31,6 +30,8 @@ use trials::{TrialsState, use_findings};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
+
+const SLIDER_WORDS: usize = 14;
 
 const KEY: &str = "The curve shows how many reads find a write, by the time since it was saved. It comes from simulated reads, and the band around it is the uncertainty (95%).";
 
@@ -78,8 +79,12 @@ pub(crate) fn StaleReadsView(props: &ViewProps) -> Html {
     let results = props.results.clone().with(trials.done.clone());
     let dock =
         widget_control(props, &results, |panel| first_control(&VIEW, panel)).or(slider).unwrap_or_default();
-    let drawer = html! { if props.tab() == Some(Tab::Key) { <p>{ KEY }</p> } };
-    section(&VIEW, props, &results, Parts { figure, dock, drawer, ..Parts::default() })
+    section(
+        &VIEW,
+        props,
+        &results,
+        Parts { figure, dock, controls: 1, words: SLIDER_WORDS, key: key(props, &[KEY]), ..Parts::default() },
+    )
 }
 
 fn chart(TrialResults { question, findings }: &TrialResults, at_ns: u64, room: Room) -> Html {

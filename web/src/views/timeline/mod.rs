@@ -32,12 +32,14 @@ pub(crate) static IN_WIDGETS: Edition = Edition::without_drawer(&FOR_WIDGETS);
 static FOR_WIDGETS: SequenceView = SequenceView { view: &WIDGET_VIEW, ..timeline::SEQUENCE };
 static WIDGET_VIEW: View = timeline::with_presenters::<LoadedPresenters>(&timeline::IN_WIDGETS);
 
-fn drawer(opened: &Opened<'_>) -> Html {
+fn drawer(opened: &Opened<'_>) -> (Html, Html) {
+    let (sections, key) = sequence::contents(opened);
     match opened.props.results.shared::<Playback>().filter(|_| opened.tab == Tab::Why) {
-        Some(playback) => {
-            html! { <Evidence {playback} at_ns={opened.at_ns} on_action={opened.playing.on_action.clone()} /> }
-        }
-        None => sequence::contents(opened),
+        Some(playback) => (
+            html! { <Evidence {playback} at_ns={opened.at_ns} on_action={opened.playing.on_action.clone()} /> },
+            key,
+        ),
+        None => (sections, key),
     }
 }
 

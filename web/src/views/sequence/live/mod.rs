@@ -1,21 +1,22 @@
-//! The tab "Live": the stage with its player and its rows. Presses are ordinary edits, and the play goes on where they were made.
+//! The picture "Live": the stage with its player. Presses are ordinary edits, and the play goes on where they were made.
 
 mod reel;
-mod rows;
 mod screen;
+mod strip;
 
 use super::{
     Opened, SequenceProps,
     diagram::{Sight, TABS},
-    keep, lane_label,
+    edits, keep, lane_label,
     rows::use_touched,
+    tab_words,
 };
 use crate::{
     browser,
     components::{Instant, Shown, forward, use_choice},
     state::Action,
     views::{
-        ViewProps,
+        PHONE_BELOW, ViewProps,
         causes::use_known,
         player::{FIRST_SPEED, Player, PlayerAction, PlayerState, keys, use_commands, use_player_events},
         section::{Parts, section, tabs, unscaled, use_stage},
@@ -35,14 +36,14 @@ use quorate_figures::{
     view::Results,
 };
 use reel::{Order, Reel};
-use rows::Rows;
-use screen::Screen;
+use screen::{Followers, Screen};
 use std::cell::RefCell;
+use strip::Strip;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// In a narrower window without a drawer the page scrolls, and the stage is as tall as it likes. It must match `frame.css`.
-const SCROLLS_BELOW: f64 = 800.0;
+/// A story with a longer sentence gets smaller type for its caption.
+const LARGE_CAPTION_CHARS: usize = 62;
 
 pub(super) fn draw(props: SequenceProps) -> Html {
     html! { <Live ..props /> }
@@ -72,6 +73,18 @@ fn use_reel(
         Some((reel, lane))
     });
     reel.iter().for_each(|(reel, _)| reel.borrow_mut().follow(at_ns));
+    let introduced = use_mut_ref(|| None);
+    let may_play = props.widget.is_none()
+        && props.state.may_play()
+        && !props.is_presenting()
+        && !props.state.scenario().is_challenge();
+    if let Some((reel, _)) = &*reel
+        && introduced.replace(Some(props.state.arrivals())) != Some(props.state.arrivals())
+        && may_play
+        && !browser::prefers_reduced_motion()
+    {
+        reel.borrow_mut().introduce();
+    }
     (*reel).clone()
 }
 
@@ -100,7 +113,8 @@ struct PlayingProps {
 #[component]
 fn Playing(PlayingProps { common, results, reel, lane, on_lane }: &PlayingProps) -> Html {
     let (SequenceProps { edition, view: props, choice }, lane) = (common, *lane);
-    let (sequence, (root, room), slider) = (edition.sequence, use_stage(props, false), use_node_ref());
+    let (sequence, (root, room)) = (edition.sequence, use_stage(props, false));
+    let (is_page, followers) = (props.widget.is_none(), use_memo((), |()| Followers::default()));
     // An instant from the address moves the reel, so this must be drawn again.
     let _: Option<Instant> = use_context();
     if let Some(shown) = use_context::<Shared<Shown>>() {
@@ -108,8 +122,10 @@ fn Playing(PlayingProps { common, results, reel, lane, on_lane }: &PlayingProps)
     }
     let (update, speed) = (use_force_update(), use_state_eq(|| FIRST_SPEED));
     let on_change = use_callback((reel.clone(), props.dispatch.clone()), move |(), (reel, dispatch)| {
-        let at_ns = reel.borrow_mut().publish();
-        dispatch.emit(Action::Seek(Some(at_ns)));
+        if !reel.borrow().is_introducing {
+            let at_ns = reel.borrow_mut().publish();
+            dispatch.emit(Action::Seek(Some(at_ns)));
+        }
         update.force_update();
     });
     let on_action = use_callback((reel.clone(), on_change.clone()), |action, (reel, on_change)| {
@@ -135,22 +151,22 @@ fn Playing(PlayingProps { common, results, reel, lane, on_lane }: &PlayingProps)
     use_player_events(props.widget.as_ref().map(|widget| &widget.host), &track, public_ns, &props.results);
 
     let lanes = SequenceView::all_lanes(results);
-    let has_page = props.widget.is_none() && props.tab().is_none() && !props.is_presenting();
-    let scrolls = has_page && browser::window_size().0 < SCROLLS_BELOW;
+    // On a phone, the stage is as tall as it likes.
+    let scrolls = is_page && !props.is_presenting() && browser::window_size().0 < PHONE_BELOW;
     let room = Room { height: room.height.map(|it| it - if lanes.len() > 1 { TABS } else { 0.0 }), ..room };
     let layout = Shared(use_memo(
         (stage.clone(), Room { height: room.height.filter(|_| !scrolls), ..room }),
-        |(stage, room)| Layout::new(stage, *room),
+        |(stage, room)| if is_page { Layout::bare(stage, *room) } else { Layout::new(stage, *room) },
     ));
     let has_player = props.widget.as_ref().is_none_or(|widget| widget.controls.has_dock());
     let editable = props.has_controls().then_some(lane as u8);
     let screen = html! {
-        <Screen reel={reel.clone()} layout={layout.clone()} {playhead} {is_playing} lane={editable} has_play={is_opening && has_player} speed={*speed} slider={slider.clone()} on_row={on_change} />
+        <Screen reel={reel.clone()} layout={layout.clone()} {playhead} {is_playing} lane={editable} invites={is_opening && !is_playing && has_player && !(is_page && (props.is_presenting() || props.state.scenario().is_challenge()))} speed={*speed} followers={(*followers).clone()} on_row={on_change} />
     };
     let figure = html! {
         <div class="stage" ref={root}>
-            if lanes.len() > 1 { <div class="setup-tabs">{ tabs(lanes.iter().map(|it| lane_label(it, results.at_ns)), lane, on_lane) }{ for editable.map(|_| keep(&lanes[lane], lane)) }</div> }
-            { unscaled(screen, layout.size.1, room) }
+            if lanes.len() > 1 { <div class="setup-tabs">{ tabs(lanes.iter().map(|it| lane_label(it, results.at_ns)), lane, on_lane) }if editable.is_some() && !is_page { { keep(&lanes[lane], lane) } }</div> }
+            { unscaled(screen, layout.size.1, Room { height: room.height.filter(|_| !scrolls), ..room }) }
         </div>
     };
     let set_speed = speed.setter();
@@ -163,11 +179,20 @@ fn Playing(PlayingProps { common, results, reel, lane, on_lane }: &PlayingProps)
         set_speed: Callback::from(move |speed| set_speed.set(speed)),
         on_action: on_action.clone(),
     };
-    let own_slider = self::slider(&stage, playhead, slider, &on_stop);
+    let own_slider = if is_page {
+        let is_long = stage.cues().iter().any(|cue| cue.sentence.chars().count() > LARGE_CAPTION_CHARS);
+        html! {
+            <>
+                <p class={classes!("subtitle", is_long.then_some("long"))}><span ref={&followers.caption} /><time ref={&followers.clock} /></p>
+                <Strip stage={stage.clone()} {layout} {playhead} lane={editable} {on_stop} />
+            </>
+        }
+    } else {
+        slider(&stage, playhead, followers.slider.clone(), &on_stop)
+    };
     let dock = html! {
         <>
-            <Player {track} playing={playing.clone()} is_brief=false has_slider=true is_presenting={props.is_presenting()} {own_slider} />
-            if editable.is_some() && props.widget.is_none() && !props.state.scenario().is_challenge() { <p class="poke-hint">{ "Press a server, a link or a client." }</p> }
+            <Player {track} playing={playing.clone()} is_brief=false has_slider=true is_on_page={is_page} is_presenting={props.is_presenting()} {own_slider} />
             { choice.clone() }
         </>
     };
@@ -179,16 +204,21 @@ fn Playing(PlayingProps { common, results, reel, lane, on_lane }: &PlayingProps)
         at_ns: public_ns,
         playing: &playing,
         scene: None,
+        lane: editable,
         is_live: true,
         sight,
         set_sight,
     });
+    let (drawer, key) = opened.as_ref().map(edition.drawer).unwrap_or_default();
     let parts = Parts {
         figure,
-        handlers: handlers(results, reel, &on_action),
+        handlers: handlers(results, (reel, lane as u8), &on_action),
         dock,
-        rows: Some(html! { <Rows {stage} {layout} current={row} lane={editable} {on_stop} /> }),
-        drawer: opened.as_ref().map(edition.drawer).unwrap_or_default(),
+        controls: 2,
+        words: strip::words(&stage) + tab_words(&lanes, results.at_ns),
+        edits: edits(props, &lanes),
+        drawer,
+        key,
         announced_ns: Some(public_ns),
         shown_ns: Some(public_ns),
         ..Parts::default()
@@ -197,24 +227,26 @@ fn Playing(PlayingProps { common, results, reel, lane, on_lane }: &PlayingProps)
 }
 
 /// A press stops the clock, so that its menu and its line are for the instant that the reader saw.
-fn handlers(results: &Results, reel: &Shared<RefCell<Reel>>, on_action: &Callback<PlayerAction>) -> Handlers {
+fn handlers(
+    results: &Results,
+    (reel, lane): (&Shared<RefCell<Reel>>, u8),
+    on_action: &Callback<PlayerAction>,
+) -> Handlers {
     let (results, reel, act) = (results.clone(), reel.clone(), on_action.clone());
     let target = Callback::from(move |(part, _)| {
         let mut reel = reel.borrow_mut();
-        let (Part::Event(lane, _) | Part::Keep(lane)) = part else {
-            reel.press_ns = Some(reel.stage.press_ns(reel.playhead));
-            return reel.stage.target(part, reel.playhead);
+        let (lane, at_ns) = match part {
+            Part::Event(lane, _) | Part::Keep(lane) => (lane, reel.at_ns()),
+            Part::Addition(_) => (lane, reel.public_ns()),
+            _ => {
+                reel.press_ns = Some(reel.stage.press_ns(reel.playhead));
+                return reel.stage.target(part, reel.playhead);
+            }
         };
         let times: Vec<u64> = reel.stage.cues().iter().filter_map(|cue| cue.time_ns).collect();
         let (scenario, lanes) = (results.run.scenario(), SequenceView::all_lanes(&results));
-        Editor {
-            scenario,
-            lanes: &lanes,
-            picture: Drawn::List(&times, lane),
-            at_ns: reel.at_ns(),
-            budget: None,
-        }
-        .target(part, None)
+        Editor { scenario, lanes: &lanes, picture: Drawn::List(&times, lane), at_ns, budget: None }
+            .target(part, None)
     });
     let on_press = Callback::from(move |part| {
         act.emit(if part == Part::Clock { PlayerAction::Play } else { PlayerAction::Pause });
@@ -223,7 +255,7 @@ fn handlers(results: &Results, reel: &Shared<RefCell<Reel>>, on_action: &Callbac
     Handlers { target, on_press, on_key: keys::on_key(on_action), ..Handlers::default() }
 }
 
-/// A slider in the seconds of the play, with a dot for each row. The screen moves its knob.
+/// A widget's slider, in the seconds of the play, with a dot for each row. The screen moves its knob.
 fn slider(stage: &Stage, playhead: Playhead, input: NodeRef, on_stop: &Callback<Playhead>) -> Html {
     let dot = |(at, cue): (usize, &Cue)| {
         let x = px(100.0 * stage.seconds(Playhead::Still(at)) / stage.length_s()) + "%";

@@ -26,6 +26,8 @@ pub(super) struct Reel {
     pub(super) is_playing: bool,
     /// True while it shows the fact because nobody has asked for another instant.
     pub(super) is_opening: bool,
+    /// True while it plays by itself, on its way to the fact.
+    pub(super) is_introducing: bool,
     /// The time of the last press that was offered.
     pub(super) press_ns: Option<u64>,
     subject: Subject,
@@ -82,6 +84,7 @@ impl Reel {
             playhead,
             is_playing: false,
             is_opening: true,
+            is_introducing: false,
             press_ns: last.and_then(|last| last.press_ns),
             pasts,
             subject,
@@ -105,10 +108,11 @@ impl Reel {
     fn take_over(&mut self, last: &Reel) {
         let has_same_rows =
             self.stage.cues().iter().map(|it| it.still_ns).eq(last.stage.cues().iter().map(|it| it.still_ns));
-        if !last.is_opening {
+        if !last.is_opening || last.is_introducing {
             self.playhead = if has_same_rows { last.playhead } else { self.stage.playhead(last.at_ns()) };
         }
         (self.is_playing, self.is_opening) = (last.is_playing, last.is_opening);
+        self.is_introducing = last.is_introducing;
         (self.seen_ns, self.sent_ns) = (last.seen_ns, last.sent_ns);
     }
 
@@ -126,6 +130,13 @@ impl Reel {
         };
         // A challenge replays its attacks from the start.
         self.is_playing = at_ns == 0 && scenario.is_challenge();
+    }
+
+    /// Plays from the start to the fact, if it rests on that. The address stays as the reader got it.
+    pub(super) fn introduce(&mut self) {
+        if self.is_opening && self.stage.cues().len() > 1 {
+            (self.playhead, self.is_playing, self.is_introducing) = (Playhead::At(0.0), true, true);
+        }
     }
 
     /// Follows the address, unless its instant came from us.
@@ -162,12 +173,16 @@ impl Reel {
     }
 
     pub(super) fn stop_at(&mut self, playhead: Playhead) {
-        (self.playhead, self.is_playing, self.is_opening) = (playhead, false, false);
+        (self.playhead, self.is_playing, self.is_opening, self.is_introducing) =
+            (playhead, false, false, false);
     }
 
     pub(super) fn act(&mut self, action: PlayerAction) {
         use PlayerAction::{Mark, Nudge, Pause, Play, Seek, Step, Stop, Tenth, Toggle};
         let stage = self.stage.clone();
+        if self.is_introducing {
+            (self.is_introducing, self.is_opening) = (false, false);
+        }
         match action {
             Pause => self.is_playing = false,
             Toggle if self.is_playing => self.is_playing = false,
@@ -205,6 +220,9 @@ impl Reel {
         } else {
             self.playhead = Playhead::At(stage.seconds(self.playhead) + seconds);
             self.is_playing = !self.is_over();
+            if self.is_introducing && stage.seconds(self.playhead) >= stage.seconds(stage.fact()) {
+                (self.playhead, self.is_playing, self.is_introducing) = (stage.fact(), false, false);
+            }
         }
         !self.is_playing || stage.row(self.playhead) != row
     }

@@ -10,11 +10,34 @@ use quorate_figures::{
     Shared,
     picture::{FONT, px, view_box},
     player::SPEEDS,
-    stage::{Layout, Playhead},
+    stage::{Layout, Playhead, Stage},
 };
 use std::cell::RefCell;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
+
+/// The elements outside the picture that change with each frame. A widget has the slider, and the playground the others.
+#[derive(Clone, Default, PartialEq)]
+pub(super) struct Followers {
+    pub(super) slider: NodeRef,
+    pub(super) caption: NodeRef,
+    pub(super) clock: NodeRef,
+}
+
+impl Followers {
+    fn follow(&self, stage: &Stage, layout: &Layout, playhead: Playhead) {
+        if let Some(slider) = self.slider.cast::<HtmlInputElement>() {
+            slider.set_value_as_number(1_000.0 * stage.seconds(playhead));
+        }
+        let Some((caption, clock)) = self.caption.get().zip(self.clock.get()) else { return };
+        let subtitle = stage.subtitle(layout, playhead);
+        for (element, text) in [(caption, subtitle.caption), (clock, subtitle.clock)] {
+            if element.text_content().as_ref() != Some(&text) {
+                element.set_text_content(Some(&text));
+            }
+        }
+    }
+}
 
 #[derive(Properties, PartialEq)]
 pub(super) struct ScreenProps {
@@ -25,18 +48,18 @@ pub(super) struct ScreenProps {
     pub(super) is_playing: bool,
     /// The lane of the marks, unless nothing can be edited.
     pub(super) lane: Option<u8>,
-    pub(super) has_play: bool,
+    /// Adds the button that starts the play in a widget, and the hint in the playground.
+    pub(super) invites: bool,
     /// An index into [`SPEEDS`].
     pub(super) speed: usize,
-    /// It follows the play.
-    pub(super) slider: NodeRef,
+    pub(super) followers: Followers,
     /// Hears when the row changes, or the play ends.
     pub(super) on_row: Callback<()>,
 }
 
 #[component]
 pub(super) fn Screen(props: &ScreenProps) -> Html {
-    let ScreenProps { reel, layout, lane, has_play, slider, .. } = props;
+    let ScreenProps { reel, layout, lane, invites, followers, .. } = props;
     let (root, update) = (use_node_ref(), use_force_update());
     let is_visible = use_visibility(&root);
     use_effect_with(
@@ -64,17 +87,17 @@ pub(super) fn Screen(props: &ScreenProps) -> Html {
         },
     );
     let (stage, playhead) = (reel.borrow().stage.clone(), reel.borrow().playhead);
-    let (slider, ms) = (slider.clone(), 1_000.0 * stage.seconds(playhead));
-    use_effect(move || {
-        slider.cast::<HtmlInputElement>().iter().for_each(|slider| slider.set_value_as_number(ms));
-    });
+    {
+        let (followers, stage, layout) = (followers.clone(), stage.clone(), layout.clone());
+        use_effect(move || followers.follow(&stage, &layout, playhead));
+    }
     let ground = Shared(use_memo(layout.clone(), |layout| layout.ground()));
     let label = stage.row(playhead).map_or("The stage", |row| &stage.cues()[row].sentence).to_owned();
     let (width, height) = layout.size;
     html! {
         <svg ref={root} class="picture unscaled on-stage" viewBox={view_box(layout.size)} width={px(width)} height={px(height)} role="group" aria-label={label} font-family={FONT}>
             <g aria-hidden="true"><Layer layer={ground} /></g>
-            <Layer layer={Shared::new(stage.frame(layout, playhead, *lane, *has_play))} />
+            <Layer layer={Shared::new(stage.frame(layout, playhead, *lane, *invites))} />
         </svg>
     }
 }

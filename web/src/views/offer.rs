@@ -1,0 +1,73 @@
+//! The one thing that the playground offers to do next: the best "What if", or else the view's first suggestion.
+
+use super::{causes::Explained, story::Fitted};
+use crate::{
+    components::{
+        Dispatch,
+        form_elements::{icon, on_click},
+    },
+    state::{Action, State},
+};
+use quorate_figures::{
+    Shared,
+    text::words_on_screen,
+    view::{Choice, Results, View, WhatIf},
+};
+use yew::prelude::*;
+
+const ARROW: &str = "M4 10h12M11 5l5 5l-5 5";
+/// The screen keeps room for a title of this many words.
+const TITLE_WORDS: usize = 8;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct OfferProps {
+    pub(super) view: &'static View,
+    pub(super) state: Shared<State>,
+    pub(super) results: Results,
+    pub(super) dispatch: Dispatch,
+    pub(super) is_question: bool,
+    /// The words that the headline, the text below it and the offer's result share.
+    pub(super) room: usize,
+}
+
+/// Suggestions may take several runs, so they wait for the end of a drag, and for a search that finds no cure.
+#[component]
+pub(super) fn Offer(OfferProps { view, state, results, dispatch, is_question, room }: &OfferProps) -> Html {
+    let explained = use_context::<Explained>().unwrap_or_default();
+    let is_pending = explained == Explained::Pending;
+    let settled = use_mut_ref(|| (results.clone(), explained.clone()));
+    if !state.is_dragging() {
+        settled.replace((results.clone(), explained));
+    }
+    let offer = use_memo((settled.borrow().clone(), *room), |((results, explained), room)| match explained {
+        Explained::Pending => Html::default(),
+        Explained::Known(known) if let Some(WhatIf { choice, result, .. }) = known.what_ifs.first() => {
+            let spare = Fitted::new(&view.whole_headline(results), state, *room).spare + TITLE_WORDS;
+            let result = Some(result.to_string())
+                .filter(|result| words_on_screen(result) + words_on_screen(&choice.label) <= spare);
+            card(("what-if", "What if"), choice, result, dispatch)
+        }
+        Explained::Known(_) | Explained::Absent => {
+            let first = (view.suggestions)(results).into_iter().next();
+            first.map(|choice| card(("next", "Try next"), &choice, None, dispatch)).unwrap_or_default()
+        }
+    });
+    html! { <div class={classes!("next", state.is_dragging().then_some("stale"), is_question.then_some("secret"))} aria-busy={is_pending.then_some("true")}>{ (*offer).clone() }</div> }
+}
+
+/// An offer as a button. Without a label, it stands in a list that has one.
+pub(super) fn card(
+    (name, label): (&'static str, &'static str),
+    choice: &Choice,
+    result: Option<String>,
+    dispatch: &Dispatch,
+) -> Html {
+    html! {
+        <button type="button" {name} class="offer" onclick={on_click(dispatch, Action::Edits(choice.edits.clone().into()))}>
+            if !label.is_empty() { <span class="label">{ label }{ " " }</span> }
+            <strong>{ &choice.label }</strong>
+            if let Some(result) = result { <span>{ " " }{ result }</span> }
+            { icon(ARROW, "none") }
+        </button>
+    }
+}
