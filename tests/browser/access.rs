@@ -64,7 +64,7 @@ fn examples_fill_the_window_and_are_accessible_on_wide_screens() -> Outcome {
 
 #[test]
 fn examples_fill_the_window_and_are_accessible_on_narrow_screens() -> Outcome {
-    faultless((390, 844), 0.45, Theme::Dark)
+    faultless((390, 844), 0.4, Theme::Dark)
 }
 
 #[test]

@@ -78,7 +78,7 @@ const PLACES: [(&str, &[&str], &[&str]); 15] = [
     (RING, &[], &[".actions .primary", ".actions :not(.primary)"]),
     (RING, &["picture"], &["[name=ring]", "[name=racks]", "[name=key-picture]", "[name=side-by-side]"]),
     (RING, &["why"], &[".owned"]),
-    (RACKS, &["add"], &[".menu [name=act]:nth-child(3)"]),
+    (RACKS, &["add-menu"], &[".menu [name=act]:nth-child(3)"]),
     (MET, &["why"], &[".expected .met"]),
 ];
 
@@ -120,7 +120,7 @@ fn a_first_screen_has_twelve_controls_one_headline_and_one_filled_button() -> Ou
         "two-phase",
         "milk",
     ] {
-        reader.follow_here(&format!("v=1&s={id}"))?;
+        reader.follow(&format!("v=1&s={id}"))?;
         assert_eq!(reader.js(count)?, json!([true, 1, 1, 1]), "{id}");
     }
     reader.check()
@@ -210,9 +210,9 @@ fn a_still_that_the_reader_has_taken_in_or_pressed_stays() -> Outcome {
         reader.show("")?;
         reader.wait("the program to ask for its files", "window.go")?;
         if presses {
-            reader.find("h1")?.click()?
+            reader.find("h1")?.click()?;
         } else {
-            reader.wait_for(":root.settled").map(drop)?
+            reader.wait_for(":root.settled")?;
         }
         reader.js("go()")?;
         reader.rest()?;

@@ -33,7 +33,10 @@ fn groups_and_clocks_answer_their_suggestions() -> Outcome {
         reader.shows_example(example)?;
         reader.find("svg.board")?;
         let before = reader.find("h1")?.text()?;
-        reader.reveal(".try button")?.click()?;
+        let suggestion = reader.reveal(".try button")?;
+        // The pointer may have come to rest on a word, whose explanation then covers the button.
+        reader.hover(3, 3)?;
+        suggestion.click()?;
         reader.wait("a new headline", &format!("document.querySelector('h1').innerText !== {before:?}"))?;
     }
     reader.check()

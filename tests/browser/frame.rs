@@ -67,7 +67,9 @@ fn the_picture_is_on_the_first_screen_of_a_tablet_or_a_large_screen() -> Outcome
 fn the_drawer_filters_the_settings_and_leaves_the_picture_where_it_is() -> Outcome {
     let reader = Reader::open("v=1&s=crash-modes&modes=1")?;
     let before = reader.centre(".stage svg")?;
+    reader.js("window.stage = document.querySelector('.stage')")?;
     reader.tab("settings")?;
+    assert_eq!(reader.js("return stage.isConnected")?, true, "the player and the room watch this element");
     reader.find("[name=filter]")?.type_keys("seed")?;
     reader.settle()?;
     assert_eq!(
@@ -82,7 +84,7 @@ fn the_drawer_filters_the_settings_and_leaves_the_picture_where_it_is() -> Outco
     reader.size(390, 844)?;
     reader.settle()?;
     let is_above = "const box = name => document.querySelector(name).getBoundingClientRect(); \
-        return box('.stage .rows').height > 300 && box('.drawer').top - box('.stage .rows').top > 300";
+        return box('.stage').height > 300 && box('.drawer').top - box('.stage').top > 300";
     assert_eq!(reader.js(is_above)?, true);
     reader.check()
 }

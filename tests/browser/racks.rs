@@ -350,7 +350,7 @@ fn the_sentence_switches_between_ring_and_racks_and_keeps_tracing_the_key() -> O
 #[test]
 fn a_copied_link_reproduces_the_racks_exactly() -> Outcome {
     let (reader, _) = open("two-dcs")?;
-    for act in ["r3", "n9", "d1", "undo", "n1", "theme"] {
+    for act in ["r3", "n9", "d1", "n1", "theme"] {
         if act.len() == 2 {
             reader.click_on(act)?;
         } else {

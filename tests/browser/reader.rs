@@ -78,7 +78,7 @@ impl Reader {
             "reset" | "help" | "redo" | "theme" | "new" if is_missing => self.press("menu")?,
             "stage" | "story" | "scale" | "present" if is_missing => self.press("picture")?,
             "start-again" | "leave-challenge" => {
-                _ = self.js("document.querySelector('.task details')?.setAttribute('open', '')")?
+                self.js("document.querySelector('.task details')?.setAttribute('open', '')")?;
             }
             _ => {}
         }
@@ -274,7 +274,12 @@ impl Reader {
     fn has_sentences_of(&self, whole: &str, counts: impl Fn(&&str) -> bool) -> Outcome {
         let (shown, whole) = (self.text(".second")?, whole.replace('\u{202f}', " "));
         let is_known = |sentence: &str| whole.contains(sentence.trim());
-        if shown.is_empty() != whole.is_empty() || !shown.split_inclusive(". ").filter(counts).all(is_known) {
+        if shown.is_empty() && !whole.is_empty() {
+            self.tab("why")?;
+            let first = whole.split_inclusive(". ").next().unwrap_or_default();
+            return self.says(".drawer", first.trim()).and_then(|()| self.press("why"));
+        }
+        if !shown.split_inclusive(". ").filter(counts).all(is_known) {
             return Err(Failure::new(format!(
                 "the second sentence is «{shown}», which isn't from «{whole}»"
             )));

@@ -14,7 +14,7 @@ use quorate_model::{
     protocol::leader_follower::Reads,
     scenario::{Edit, Load, Replication, RequestOptions, Scenario, ScriptLine, Text, Verb, key},
     sim::Peer,
-    trace::{Actor, ActorAt, Message, OpAt, OpKind, Topic},
+    trace::{Actor, ActorAt, Arrival, Message, OpAt, OpKind, Topic},
     util::{ClientId, NodeId, PartitionId, Unit, limit},
 };
 use quorate_story_figure::{Row, Story};
@@ -59,7 +59,18 @@ impl Stage {
         (self.at_ns(playhead) / STEP_NS + 1) * STEP_NS
     }
 
-    /// The past to keep when the scenario changes from `last` to `next`. `None` unless the change only adds lines at `press_ns`.
+    /// When a client sends a request that was pressed at `press_ns`. If an answer is on its way, the client waits for it.
+    fn turn_ns(&self, client: ActorAt, press_ns: u64) -> u64 {
+        let is_answer = |message: &&Message| message.to == client && message.op.is_some();
+        let after_arrival = |answer: &Message| match answer.arrival {
+            Arrival::At(ns) if answer.sent_ns < press_ns => Some((ns / STEP_NS + 1) * STEP_NS),
+            _ => None,
+        };
+        self.trace().messages.iter().filter(is_answer).filter_map(after_arrival).fold(press_ns, u64::max)
+    }
+
+    /// The past to keep when the scenario changes from `last` to `next`. `None` unless the change only adds the lines of a press at
+    /// `press_ns`.
     pub fn past_of(&self, [last, next]: [&Scenario; 2], press_ns: u64) -> Option<Rc<Past>> {
         let (old, new) = (last.experiment().script_lines(), next.experiment().script_lines());
         let at = old.partition_point(|line| line.at_ns <= press_ns);
@@ -67,7 +78,11 @@ impl Stage {
             .get(at..)?
             .strip_suffix(&old[at..])
             .filter(|added| !added.is_empty() && new[..at] == old[..at])?;
-        added.iter().all(|line| line.at_ns == press_ns).then_some(())?;
+        let is_press = |line: &ScriptLine| {
+            let turns = (0..self.trace().actors.len() as u16).map(|at| self.turn_ns(ActorAt(at), press_ns));
+            turns.chain([press_ns]).any(|turn_ns| turn_ns == line.at_ns)
+        };
+        added.iter().all(is_press).then_some(())?;
         let earlier = self.past.iter().flat_map(|past| &past.presses);
         Some(Rc::new(Past {
             cast: self.cast.clone(),
@@ -82,11 +97,14 @@ impl Stage {
 
     /// The choices that a mark offers at an instant. A plain press on a server or a link takes the first one.
     pub fn target(&self, part: Part, playhead: Playhead) -> Option<Target> {
-        let press = Press { stage: self, at_ns: self.press_ns(playhead) };
+        let mut press = Press { stage: self, at_ns: self.press_ns(playhead) };
         let target = match part {
             Part::Actor(_, actor) => match self.trace().actor(actor) {
                 Actor::Node(id) => press.server(actor, id),
-                Actor::Client(id) => press.client(actor, id),
+                Actor::Client(id) => {
+                    press.at_ns = self.turn_ns(actor, press.at_ns);
+                    press.client(actor, id)
+                }
                 Actor::Monitor => return None,
             },
             Part::Wire(_, one, other) => Target::direct(press.link(one, other, "")),
@@ -234,13 +252,13 @@ impl Press<'_> {
             self.stage.cast.members.iter().filter(|member| member.pile == 0).filter_map(via).collect()
         };
         let target = Target::new(self.name(actor).into(), String::new(), choices(own))
-            .with_group(&format!("Read {way}"), via_each(own, true))
+            .with_group(format!("Read {way}"), via_each(own, true))
             .with_group("Write via", via_each(own, false));
         let Some(newcomer) = self.new_client() else { return target };
         let newcomer = RequestOptions { client: Some(newcomer), ..own };
         target
             .with_group("A new client:", choices(newcomer))
-            .with_group(&format!("A new client reads {way}"), via_each(newcomer, true))
+            .with_group(format!("A new client reads {way}"), via_each(newcomer, true))
     }
 
     /// True if only the leader answers reads, and letting any replica do that changes no other read.

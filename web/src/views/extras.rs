@@ -70,7 +70,8 @@ fn section(view: &'static View, props: &ViewProps, results: &Results, mut parts:
                 </div>
                 if has_rail { <Offer {view} state={state.clone()} results={results.clone()} dispatch={dispatch.clone()} {is_question} {room} /> }
             </Surface>
-            { for in_drawer }
+            // Not a loop: a list that changes its length would make Yew build the board anew.
+            if let Some(in_drawer) = in_drawer { { in_drawer } }
         </>
     }
 }

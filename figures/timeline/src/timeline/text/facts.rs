@@ -6,7 +6,7 @@ use crate::{
     timeline::Lane,
 };
 use quorate_model::{
-    consistency::{Guarantee, Untested},
+    consistency::{Guarantee, Untested, Verdict},
     metrics::{MessageCost, Operations},
     trace::Outcome,
 };
@@ -46,9 +46,17 @@ pub fn facts(lane: &Lane<'_>, until_ns: u64) -> Vec<Fact> {
             texts.push(fact(stale, "", reads.stale > 0));
             texts.extend((facts.lost > 0).then(|| fact(format!("{} lost", facts.lost), "", true)));
         }
+        None if facts.lost == 0 && has_stale_read(lane, until_ns) => {
+            texts.push(fact("stale read".into(), "", true));
+        }
         None => texts.push(fact(format!("{} lost", facts.lost), "", facts.lost > 0)),
     }
     texts
+}
+
+fn has_stale_read(lane: &Lane<'_>, until_ns: u64) -> bool {
+    let of_reads = lane.verdicts.iter().filter(|verdict| verdict.rule == Guarantee::FreshReads);
+    of_reads.filter_map(Verdict::violation).any(|violation| violation.at_ns <= until_ns)
 }
 
 /// The two statistics for a narrow header: what was lost or stale, and the first other one.
