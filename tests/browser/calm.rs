@@ -32,11 +32,7 @@ const PLACES: [(&str, &[&str], &[&str]); 15] = [
             "[name=reset]",
         ],
     ),
-    (
-        STAGE,
-        &["examples"],
-        &["input[name=search]", "button[name=search]", "[name=start]", "[name=system]", "#found li"],
-    ),
+    (STAGE, &["examples"], &["input[name=search]", "[name=start]", "[name=system]", "#found li"]),
     (
         STAGE,
         &["edit"],
@@ -241,6 +237,10 @@ fn the_search_field_shows_what_one_types() -> Outcome {
         reader.keys("lost write after failover")?;
         let is_whole = "const field = document.querySelector('input[name=search]'); return field.scrollWidth <= field.clientWidth";
         assert_eq!(reader.js(is_whole)?, true, "at {width} px");
+        reader.wait(
+            "the search in lessons",
+            "document.querySelector('button[name=search]').checkVisibility()",
+        )?;
         reader.keys("{Escape}")?;
     }
     reader.check()

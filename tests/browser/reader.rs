@@ -277,7 +277,7 @@ impl Reader {
         if shown.is_empty() && !whole.is_empty() {
             self.tab("why")?;
             let first = whole.split_inclusive(". ").next().unwrap_or_default();
-            return self.says(".drawer", first.trim()).and_then(|()| self.press("why"));
+            return self.says(".drawer", first.trim()).and_then(|()| self.press("close-drawer"));
         }
         if !shown.split_inclusive(". ").filter(counts).all(is_known) {
             return Err(Failure::new(format!(

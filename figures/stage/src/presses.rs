@@ -12,7 +12,7 @@ use quorate_kit::{
 };
 use quorate_model::{
     protocol::leader_follower::Reads,
-    scenario::{Edit, Load, Replication, RequestOptions, Scenario, ScriptLine, Text, Verb, key},
+    scenario::{Edit, Load, RequestOptions, Scenario, ScriptLine, Text, Verb, key},
     sim::Peer,
     trace::{Actor, ActorAt, Arrival, Message, OpAt, OpKind, Topic},
     util::{ClientId, NodeId, PartitionId, Unit, limit},
@@ -266,7 +266,7 @@ impl Press<'_> {
         let scenario = &self.stage.story.scenario;
         let has_read =
             scenario.experiment().script_lines().iter().any(|line| matches!(line.verb, Verb::Get(..)));
-        scenario.experiment().replication() == Replication::Leader
+        scenario.experiment().replication().traits().has_failover
             && scenario.modes().iter().all(|mode| mode.system.is_none() && mode.leader.reads == Reads::Leader)
             && scenario.experiment().load() == Load::None
             && !has_read
@@ -275,7 +275,7 @@ impl Press<'_> {
     /// "from" if a chosen node answers a read itself, and "via" if it may ask others.
     fn way_of_reads(&self) -> &'static str {
         let scenario = &self.stage.story.scenario;
-        let is_free = scenario.experiment().replication() == Replication::Leader
+        let is_free = scenario.experiment().replication().traits().has_failover
             && scenario.modes().iter().all(|mode| mode.leader.reads == Reads::Any);
         if is_free || self.can_free_reads() { "from" } else { "via" }
     }
