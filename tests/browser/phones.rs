@@ -63,6 +63,10 @@ fn the_task_comes_first_and_its_lists_are_not_cut() -> Outcome {
         reader.settle()?;
         assert_eq!(reader.js(seen)?, json!([true, false]), "at {width}");
     }
+    let bottom =
+        |selector: &str| format!("document.querySelector({selector:?}).getBoundingClientRect().bottom");
+    let (choices, button) = (bottom(".options"), bottom("[name=attack]"));
+    assert_eq!(reader.js(&format!("return {choices} < {button} - 40"))?, true, "the button hides a choice");
     reader.check()
 }
 

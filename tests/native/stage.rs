@@ -331,3 +331,60 @@ fn a_copy_that_has_left_is_drawn_across_a_new_cut_and_past_a_crash() {
         assert!(count(&words, "x=1") > 0, "{words:?}");
     }
 }
+
+/// The leader says "ok" at 16 ms, and the client has it at 20 ms.
+const ONE_WRITE: &str = "replication: leader\nlatency: 4 ms\ndisk latency: 2 ms\nfailure detection: timeout 15 ms\n\
+    heartbeat: 4 ms\nrun for: 100 ms\nat 10 ms Ann writes x = 1\n";
+
+/// Applies a choice of an actor's menu at the still of the "ok".
+fn press_at_the_ok(staged: &Staged, actor: ActorAt, label: &str) -> Staged {
+    let ok = Playhead::Still(sentences(staged).iter().position(|it| it.contains("“ok”")).expect("an ok"));
+    let choices = staged.choices(Part::Actor(0, actor), ok);
+    let choice = choices.iter().find(|choice| choice.label.starts_with(label)).expect(label);
+    staged.pressed(choice, ok).expect("the press is accepted")
+}
+
+#[test]
+fn the_still_of_an_ok_shows_the_copies_that_have_left() {
+    assert!(count(&words_in_still(ONE_WRITE, "Only n1"), "x=1") > 0);
+}
+
+#[test]
+fn a_crash_just_after_the_ok_keeps_the_value_and_the_rows_so_far() {
+    let before = staged(ONE_WRITE);
+    let after = press_at_the_ok(&before, node(&before, 1), "Crash");
+    assert_eq!(sentences(&after)[..2], sentences(&before)[..2]);
+    assert_eq!(sentences(&after).iter().filter(|it| it.contains("writes x=1")).count(), 1);
+    assert_eq!(svg(&after, end(&after)).matches("class=\"value\"").count(), 3);
+}
+
+#[test]
+fn a_write_is_told_before_the_crash_that_its_ok_outlives() {
+    let staged = staged(&format!("{ONE_WRITE}at 16.1 ms n1 crashes"));
+    let row = |words: &str| sentences(&staged).iter().position(|it| it.contains(words)).expect(words);
+    assert!(row("writes x=1") < row("crashes"), "{:?}", sentences(&staged));
+    assert_eq!(staged.judge(), Ok(()));
+}
+
+#[test]
+fn a_read_that_is_pressed_at_the_ok_waits_for_it() {
+    let before = staged(ONE_WRITE);
+    let after = press_at_the_ok(&before, before.stage.story().trace().operations[0].client, "Read");
+    let [write, read] = &after.stage.story().trace().operations[..] else { panic!("two requests") };
+    assert!(write.done_ns().is_some_and(|ok_ns| ok_ns < read.start_ns));
+}
+
+#[test]
+fn a_second_stale_read_has_the_badge_of_the_first() {
+    let once =
+        staged(&format!("read from: any\nat 0 ms n2 lags by 2 s\n{ONE_WRITE}at 40 ms Ann reads x from n2"));
+    let twice = press(&once, once.stage.story().trace().operations[0].client, "n2");
+    let row = sentences(&twice).iter().rposition(|it| it.contains("reads x")).expect("the second read");
+    assert!(!twice.stage.cues()[row].is_fact());
+    let badge = |row: usize| {
+        let svg = svg(&twice, Playhead::Still(row));
+        svg.split('<').find(|tag| tag.ends_with(" nothing")).expect("Ann's badge").to_owned()
+    };
+    assert!(twice.stage.cues()[row - 1].is_fact());
+    assert_eq!(badge(row), badge(row - 1));
+}

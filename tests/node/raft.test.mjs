@@ -91,5 +91,5 @@ test("a diagram speaks of terms, and has an operator only if it acts", () => {
 
 test("other protocols have no raft, and too many servers are refused", () => {
   assert.equal(run("s=crash-modes").raft, null);
-  assert.match(thrown(() => run("s=raft&nodes=10")).message, /at most 9 servers/);
+  assert.match(thrown(() => run("s=raft&nodes=10")).message, /at most 9 nodes/);
 });

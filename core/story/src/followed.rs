@@ -157,7 +157,7 @@ pub(crate) fn request(trace: &Trace, op: OpAt, weight: Weight) -> Beat {
     }
 }
 
-fn sending(trace: &Trace, op: OpAt) -> Vec<Beat> {
+pub(crate) fn sending(trace: &Trace, op: OpAt) -> Vec<Beat> {
     let mut attempts = attempts(trace, op);
     attempts.retain(|(_, message)| message.topic == Topic::Request);
     let mut first = Beat::new(BeatKind::Sends(op), start_of(trace, op), Weight::Needed);
@@ -212,7 +212,7 @@ fn consulting(story: &Story, read: OpAt) -> Option<Beat> {
         .then(|| Beat { messages, ..Beat::new(kind, (event.at_ns, served), Weight::Needed) })
 }
 
-fn ending(trace: &Trace, op: OpAt, changes: &[Change]) -> Beat {
+pub(crate) fn ending(trace: &Trace, op: OpAt, changes: &[Change]) -> Beat {
     let (answer, event) = (answer(trace, op), end_of(trace, op));
     let at_ns = trace.operation(op).end_ns.unwrap_or(trace.end_ns);
     // The row is where the node answers, since a crash may come before the client hears it.

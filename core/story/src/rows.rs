@@ -1,7 +1,10 @@
 //! Chooses the beats that fit, and adds what the nodes hold after each.
 
-use crate::{Beat, BeatKind, NodeState, Story, Switch, Weight};
-use alloc::{string::String, vec::Vec};
+use crate::{
+    Beat, BeatKind, NodeState, Story, Switch, Weight,
+    followed::{answer, ending, sending},
+};
+use alloc::{string::String, vec, vec::Vec};
 use quorate_causes::causes::{Suspect, SuspectKind};
 use quorate_model::{
     scenario::{Scenario, Verb},
@@ -80,6 +83,37 @@ impl Story {
             }
         }
         self.rows_of(&beats, most)
+    }
+
+    /// The same rows, but a request takes two steps if its node crashes while the answer is on its way. A picture of the instant of its
+    /// outcome would show a node that is down, and seems to take the request.
+    pub fn in_steps_around_crashes(&self, rows: Vec<Row>) -> Vec<Row> {
+        let trace = self.trace();
+        let outliving = |beat: &Beat| {
+            let BeatKind::Request(op) = beat.kind else { return None };
+            let (answer, end_ns) = (answer(trace, op)?.1, trace.operation(op).end_ns?);
+            let stops_it = |row: &Row| {
+                matches!(&row.beat.kind, BeatKind::Switches(Switch::Crash | Switch::PowerLoss, nodes) if nodes.contains(&answer.from))
+                    && (answer.sent_ns + 1..=end_ns).contains(&row.beat.at_ns)
+            };
+            rows.iter().any(stops_it).then_some(op)
+        };
+        let steps = |beat: &Beat| {
+            let Some(op) = outliving(beat) else { return vec![beat.clone()] };
+            let changes = if trace.operation(op).kind.is_write() { self.changes(op) } else { Vec::new() };
+            let (lines, causes) = (beat.lines.clone(), beat.causes.clone());
+            let first = sending(trace, op).into_iter().next().map(|first| Beat { lines, ..first });
+            first
+                .into_iter()
+                .chain([Beat { weight: beat.weight, causes, ..ending(trace, op, &changes) }])
+                .collect()
+        };
+        let mut beats: Vec<Beat> = rows.iter().flat_map(|row| steps(&row.beat)).collect();
+        if beats.len() == rows.len() {
+            return rows;
+        }
+        beats.order_by_key(|beat| (!matches!(beat.kind, BeatKind::Given(_)), beat.at_ns, beat.event));
+        self.rows_of(&beats, beats.len())
     }
 
     pub(crate) fn rows_of(&self, beats: &[Beat], most: usize) -> Vec<Row> {

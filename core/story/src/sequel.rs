@@ -1,7 +1,9 @@
 //! The rows of a run that the reader has changed while it played. The steps that were already told stay, and the effects of the
 //! change get rows, even if the new fact doesn't need them.
 
-use crate::{Beat, BeatKind, Defeat, Pins, Row, Story, Weight, copies::copying, facts::operations};
+use crate::{
+    Beat, BeatKind, Defeat, Pins, Row, Story, Weight, copies::copying, facts::operations, followed::answer,
+};
 use alloc::vec::Vec;
 use quorate_model::util::OrderBy;
 
@@ -11,7 +13,11 @@ const NEW_ROWS: usize = 8;
 impl Story {
     /// `told` are rows of a run that is the same as this one before `since_ns`.
     pub fn rows_since(&self, told: &[Row], since_ns: u64, pins: &Pins) -> Vec<Row> {
-        let has_ended = |op| self.trace().operation(op).end_ns.is_some_and(|ns| ns < since_ns);
+        let has_ended = |op| {
+            let request = self.trace().operation(op);
+            let is_answered = || answer(self.trace(), op).is_some_and(|(_, ok)| ok.sent_ns < since_ns);
+            request.end_ns.is_some_and(|ns| ns < since_ns) || request.done_ns().is_some() && is_answered()
+        };
         let is_over = |beat: &&Beat| match beat.kind {
             BeatKind::Finding => false,
             BeatKind::Request(op) | BeatKind::Ends { request: op, .. } => has_ended(op),

@@ -11,7 +11,7 @@ use crate::{
 };
 use quorate_kit::picture::{Element, Paint, Path};
 use quorate_model::trace::{
-    OpAt, OpKind, Outcome,
+    OpAt, OpKind, Operation, Outcome, Trace,
     journal::{Note, Timer},
 };
 use quorate_story_figure::{BeatKind, Point, request};
@@ -83,7 +83,8 @@ impl Canvas<'_> {
     }
 
     fn is_stale(&self, request: OpAt) -> bool {
-        matches!(self.stage.story.fact.point, Point::StaleRead { read, .. } if read == request)
+        let is_like_it = || has_missed_a_write(self.stage.trace(), request);
+        matches!(self.stage.story.fact.point, Point::StaleRead { read, .. } if read == request || is_like_it())
     }
 
     /// The words for a request, the longest first.
@@ -140,4 +141,18 @@ impl Canvas<'_> {
             ),
         }
     }
+}
+
+/// True if a write had its "ok" before a read began, and the read got nothing, or a value from before that write.
+fn has_missed_a_write(trace: &Trace, read: OpAt) -> bool {
+    let read = trace.operation(read);
+    let writes = || trace.operations.iter().filter(|op| op.kind.is_write() && op.key == read.key);
+    let is_missed = |write: &Operation| {
+        let mut sources = writes().filter(|source| source.value == read.result).peekable();
+        let is_older = |source: &Operation| source.done_ns().is_some_and(|ns| ns < write.start_ns);
+        write.done_ns().is_some_and(|ns| ns < read.start_ns)
+            && (read.result.is_none() || sources.peek().is_some())
+            && sources.all(is_older)
+    };
+    read.kind == OpKind::Get && writes().all(|write| write.kind == OpKind::Put) && writes().any(is_missed)
 }

@@ -207,7 +207,7 @@ impl<'a> Canvas<'a> {
 
     /// The seconds of play since a simulated time.
     fn age(&self, since_ns: u64) -> f64 {
-        if self.motion == Motion::Live && since_ns > 0 {
+        if self.motion == Motion::Live && since_ns > 0 && self.seconds < self.stage.length_s() {
             self.seconds - self.stage.pace.arrival_s(since_ns)
         } else {
             LONG_AGO_S

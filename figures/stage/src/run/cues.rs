@@ -42,10 +42,10 @@ pub(super) fn of(story: &Story, pins: &Pins, kept: Option<&Past>, past: Option<&
     let pressed = (0..script.len()).filter(|at| is_pressed(&script[*at]));
     let pins =
         Pins { lines: pins.lines.iter().copied().chain(pressed).collect(), causes: pins.causes.clone() };
-    let mut rows = match kept {
+    let mut rows = story.in_steps_around_crashes(match kept {
         Some(past) => story.rows_since(&past.rows, past.since_ns, &pins),
         None => story.rows(MOST_ROWS, &pins),
-    };
+    });
     // Every slow link is in every picture, so one row says enough, unless another is a cause.
     let is_slow_link = |row: &Row| matches!(row.beat.kind, BeatKind::Given(SuspectKind::Link(..)));
     rows.dedup_by(|later, first| is_slow_link(first) && is_slow_link(later) && later.beat.causes.is_empty());
@@ -168,6 +168,13 @@ fn messages(story: &Story, beat: &Beat, still_ns: u64) -> Vec<MessageAt> {
             it.op == Some(*request)
                 && matches!(it.topic, Topic::Request | Topic::Refused)
                 && [Some(it.from), Some(it.to)].contains(&blamed)
+        }
+        // A crash at this still would not stop a copy that has already left.
+        BeatKind::Ends { request, .. } => {
+            it.topic != Topic::Request
+                && matches!(it.arrival, Arrival::At(ns) if ns > still_ns)
+                && trace.operation(*request).kind.is_write()
+                && super::flights::carried(story, at) == Some(*request)
         }
         BeatKind::Leads { node, voters, .. } => {
             let is_vote = matches!(it.topic, Topic::Vote | Topic::Promise) && voters.contains(&it.from);

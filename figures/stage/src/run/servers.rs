@@ -103,7 +103,10 @@ pub(super) fn of(story: &Story, cast: &Cast, cues: &[Cue], pace: &Pace) -> Vec<V
     let ticks = (0..=(pace.length_s() * SAMPLES_PER_S) as u32 + 1)
         .map(|tick| pace.at_ns(f64::from(tick) / SAMPLES_PER_S));
     let mut states = vec![Vec::<(u64, Server)>::new(); cast.members.len()];
-    for at_ns in distinct(ticks.chain(cues.iter().map(|cue| cue.still_ns))) {
+    // A node that is off shows what it had applied last.
+    let before_crashes =
+        story.evidence().spans.off.all().iter().map(|outage| outage.from_ns.saturating_sub(1));
+    for at_ns in distinct(ticks.chain(before_crashes).chain(cues.iter().map(|cue| cue.still_ns))) {
         let changed_ns = replay.forward(at_ns);
         for (member, states) in cast.members.iter().zip(&mut states).take(cast.servers()) {
             let mut server = replay.server(member.actor);

@@ -97,25 +97,29 @@ fn reader_in_oregon(playback: &Playback) -> Option<Choice> {
 fn other_crash(playback: &Playback, at_ns: u64) -> Option<Choice> {
     let mut script = playback.run().scenario().experiment().script_lines().iter().enumerate();
     let step_ns = scrub_step_ns(playback.until_ns());
+    // A crash before the first request would show nothing of it.
+    let first_request = playback.trace(0)?.operations.first();
+    let first_ns = first_request.map_or(0, |request| request.start_ns);
     let can_move = |line: &ScriptLine| {
         let cluster = playback.run().scenario().now();
-        line.at_ns * 4 / 7 >= step_ns
+        line.at_ns * 4 / 7 >= step_ns + first_ns
             && matches!(line.verb, Verb::Kill(unit) | Verb::Crash(unit) if cluster.has_unit(unit))
     };
     if let Some((place, line)) = script.find(|(_, line)| can_move(line)) {
         let at_ns = line.at_ns * 4 / 7 / step_ns * step_ns;
         let (act, unit) = match &line.verb {
-            Verb::Kill(unit) => ("Crash", unit),
-            Verb::Crash(unit) => ("Cut the power of", unit),
+            Verb::Kill(unit) => ("crash", unit),
+            Verb::Crash(unit) => ("power cut", unit),
             _ => return None,
         };
         let name = playback.run().scenario().now().name_of(*unit);
-        let label = format!("{act} {} at {}", short(&name), span(at_ns));
+        let label = format!("Move the {act} of {} to {}", short(&name), span(at_ns));
         let line = ScriptLine { at_ns, verb: line.verb.clone() };
         return Some(Choice::new(label, [Edit::ReplaceLine(place, line)]));
     }
-    let crash_ns =
-        if at_ns < playback.until_ns() { at_ns } else { playback.until_ns() / 2 / step_ns * step_ns };
+    let half_ns = playback.until_ns() / 2;
+    let middle_ns = if half_ns > first_ns { half_ns } else { half_ns + first_ns / 2 };
+    let crash_ns = if at_ns < playback.until_ns() { at_ns } else { middle_ns / step_ns * step_ns };
     let moment = Moment::new(playback.trace(0)?, crash_ns);
     let crash = crash_choices(playback, &moment, crash_ns).into_iter().next()?;
     let when = if crash_ns == at_ns { String::new() } else { format!(" at {}", instant(crash_ns)) };
