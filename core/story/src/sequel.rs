@@ -16,7 +16,10 @@ impl Story {
         let has_ended = |op| {
             let request = self.trace().operation(op);
             let is_answered = || answer(self.trace(), op).is_some_and(|(_, ok)| ok.sent_ns < since_ns);
-            request.end_ns.is_some_and(|ns| ns < since_ns) || request.done_ns().is_some() && is_answered()
+            let tells_answer =
+                |row: &Row| matches!(row.beat.kind, BeatKind::Ends { request, .. } if request == op);
+            request.end_ns.is_some_and(|ns| ns < since_ns)
+                || request.done_ns().is_some() && told.iter().any(tells_answer) && is_answered()
         };
         let is_over = |beat: &&Beat| match beat.kind {
             BeatKind::Finding => false,

@@ -243,6 +243,7 @@ impl Press<'_> {
         let via_each = |options: RequestOptions, is_read: bool| {
             let via = |member: &Member| {
                 let Actor::Node(node) = self.stage.trace().actor(member.actor) else { return None };
+                (!self.moves_client(options, node)).then_some(())?;
                 let [(_, write), (_, read)] =
                     self.requests(RequestOptions { coordinator: Some(node), ..options })?;
                 let mut choice = self.choice(&member.name, if is_read { read } else { write });
@@ -259,6 +260,22 @@ impl Press<'_> {
         target
             .with_group("A new client:", choices(newcomer))
             .with_group(format!("A new client reads {way}"), via_each(newcomer, true))
+    }
+
+    /// With several leaders, a client is with the first node that its requests name. True if naming this one now would send the
+    /// client's earlier requests elsewhere.
+    fn moves_client(&self, options: RequestOptions, node: NodeId) -> bool {
+        let scenario = &self.stage.story.scenario;
+        let client = |options: &RequestOptions| options.client.unwrap_or(ClientId(1));
+        let earlier = scenario.experiment().script_lines().iter().filter(|line| line.at_ns <= self.at_ns);
+        let own: Vec<_> = earlier
+            .filter_map(|line| line.verb.request_options())
+            .filter(|request| client(request) == client(&options))
+            .collect();
+        scenario.experiment().traits().has_leader_per_dc
+            && !own.is_empty()
+            && own.iter().all(|request| request.coordinator.is_none())
+            && scenario.dc_index(Actor::Node(node)) != scenario.dc_index(Actor::Client(client(&options)))
     }
 
     /// True if only the leader answers reads, and letting any replica do that changes no other read.

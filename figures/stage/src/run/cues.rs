@@ -5,7 +5,7 @@ use crate::presses::Past;
 use quorate_kit::causes::SuspectKind;
 use quorate_model::{
     scenario::ScriptLine,
-    trace::{Arrival, Message, MessageAt, Topic, Trace},
+    trace::{Actor, Arrival, Message, MessageAt, StorageKind, Topic, Trace},
     util::OrderBy,
 };
 use quorate_story_figure::{Beat, BeatKind, Pins, Row, Story, Switch, Weight, sentence};
@@ -169,11 +169,12 @@ fn messages(story: &Story, beat: &Beat, still_ns: u64) -> Vec<MessageAt> {
                 && matches!(it.topic, Topic::Request | Topic::Refused)
                 && [Some(it.from), Some(it.to)].contains(&blamed)
         }
-        // A crash at this still would not stop a copy that has already left.
+        // A leader's crash at this still would not stop the copies that have left.
         BeatKind::Ends { request, .. } => {
-            it.topic != Topic::Request
+            trace.keeps == StorageKind::Log
+                && Some(it.from) == trace.operation(*request).answered_by
+                && matches!(trace.actor(it.to), Actor::Node(_))
                 && matches!(it.arrival, Arrival::At(ns) if ns > still_ns)
-                && trace.operation(*request).kind.is_write()
                 && super::flights::carried(story, at) == Some(*request)
         }
         BeatKind::Leads { node, voters, .. } => {

@@ -316,7 +316,9 @@ impl Still<'_> {
 
     /// A badge is whole. It is about the client's last request, unless the row ends an earlier one or it reports harm.
     fn badge(&self, client: ActorAt) -> Result<(), String> {
-        let Some((words, shown)) = self.shown_outcome(client) else { return Ok(()) };
+        // A monitor sends no requests. Its badge is its timer.
+        let shown = self.shown_outcome(client).filter(|_| self.trace().actor(client) != Actor::Monitor);
+        let Some((words, shown)) = shown else { return Ok(()) };
         let (trace, at_ns) = (self.trace(), self.cue.still_ns);
         let last = trace.operations.iter().rfind(|op| op.client == client && op.start_ns <= at_ns);
         let ended = match self.cue.row.beat.kind {
