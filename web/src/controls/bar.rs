@@ -69,10 +69,10 @@ impl Bar {
                     );
                 }
                 BarItem::List { label, chosen, choices } if has_ended => {
-                    bar.others.push(List { label, chosen, choices })
+                    bar.others.push(List { label, chosen, choices });
                 }
                 BarItem::List { label, chosen, choices } => {
-                    bar.add(name, Piece::List(List { label, chosen, choices }))
+                    bar.add(name, Piece::List(List { label, chosen, choices }));
                 }
                 BarItem::More => has_ended = true,
                 BarItem::Compare(comparing) => bar.comparing = Some(comparing),

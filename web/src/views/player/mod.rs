@@ -32,6 +32,7 @@ const PAUSE: &str = "M6 5h1.5v10H6zM12.5 5H14v10h-1.5z";
 const REPLAY: &str = "M8 7.5H4.5V4M4.5 7.5a6 6 0 1 1-.3 4";
 
 #[derive(Properties, PartialEq)]
+#[allow(clippy::struct_excessive_bools, reason = "each is a choice of its own")]
 pub(super) struct PlayerProps {
     pub(super) track: Shared<Track>,
     pub(super) playing: PlayerState,

@@ -202,7 +202,6 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
             announced_ns,
             shown_ns: Some(described_ns),
             is_question,
-            ..Parts::default()
         },
     )
 }
