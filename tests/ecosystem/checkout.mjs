@@ -58,6 +58,6 @@ export async function tryPlayground(t, url) {
   await page.go(`${url}#v=1&s=ring`);
   await page.press(button(/Add Node-E/));
   await page.wait(`/Node-E/.test(document.querySelector("h1").textContent)`);
-  await page.press(button(/As text/));
+  await page.press(button(/^Edit$/));
   await page.wait(`/Node-E/.test(${inside(".editor", ".cm-content")}.textContent)`);
 }

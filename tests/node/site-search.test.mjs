@@ -69,7 +69,7 @@ test("a question that describes a cluster starts with its own scenario", () => {
     ["cassandra 6 nodes 2 dcs rf 3 one dc down QUORUM", "6 nodes, 2 data centres, 3 copies, 1 data centre down, QUORUM", /all 96 token ranges stop/],
     ["2 of 5 nodes down, rf=5, consistency ALL", "5 nodes, 5 copies, 2 down, ALL", /n1 and n2/],
     ["kafka 3 brokers 12 partitions min.insync.replicas=2, 2 brokers down", "3 brokers, 3 copies, 2 down", /all 12 partitions can’t be written/],
-    ["etcd 5 nodes two sites 3 and 2, site with 3 goes down", "etcd: 5 nodes, a site with 3 of them fails", /3 of 5 servers down/],
+    ["etcd 5 nodes two sites 3 and 2, site with 3 goes down", "etcd: 5 nodes, a site with 3 of them fails", /3 of 5 nodes down/],
     ["etcd 5 nodes two sites 3 and 2, site with 2 goes down", "etcd: 5 nodes, a site with 2 of them fails", /won the election/],
     ["zookeeper ensemble of 4 nodes in 2 dcs, lose one dc", "ZooKeeper: 4 nodes, a site with 2 of them fails", /nobody could commit/],
     ["raft with four servers split 2 and 2", "Raft: 4 nodes, split 2 and 2", /2 and 2/],
