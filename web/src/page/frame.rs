@@ -5,7 +5,7 @@ use quorate_figures::Shared;
 use std::cell::RefCell;
 use yew::prelude::*;
 
-/// What the drawer shows: "Why", or a tab of "Edit".
+/// The drawer's content: "Why", or a tab of "Edit".
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Tab {
     #[default]

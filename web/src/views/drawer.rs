@@ -24,7 +24,7 @@ use quorate_figures::{
 use quorate_model::real_systems::Footing;
 use yew::prelude::*;
 
-/// What a view's own component adds to a tab.
+/// The content that a view adds to a tab.
 pub(super) struct Own {
     pub(super) edits: Html,
     pub(super) sections: Html,

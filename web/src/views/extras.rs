@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 /// The first screen has at most this many words.
 const MOST_WORDS: usize = 100;
-/// Those of the buttons and labels that are always there, and of an offer's title.
+/// The word count of the permanent buttons and labels, plus an offer's title.
 const FIXED_WORDS: usize = 22;
 const WORDS_OF_A_BUTTON: usize = 2;
 /// The sentence and the dock share this many controls.
@@ -39,7 +39,7 @@ impl PartialEq for Extras {
 
 pub(crate) static EXTRAS: Extras = Extras { section };
 
-/// The first view has the page's words. The headline of a second one, or of a challenge's run, stands on its board.
+/// The first view fills the page's text column. A second view, or a challenge's run, has its headline on its board.
 fn section(view: &'static View, props: &ViewProps, results: &Results, mut parts: Parts) -> Html {
     let ViewProps { state, dispatch, level, frame: Some(frame), .. } = props else { return Html::default() };
     let in_drawer = in_drawer(view, (props, frame), results, &mut parts);
@@ -70,7 +70,7 @@ fn section(view: &'static View, props: &ViewProps, results: &Results, mut parts:
                 </div>
                 if has_rail { <Offer {view} state={state.clone()} results={results.clone()} dispatch={dispatch.clone()} {is_question} {room} /> }
             </Surface>
-            // Not a loop: a list that changes its length would make Yew build the board anew.
+            // Not a loop: a list that changes its length would make Yew rebuild the board.
             if let Some(in_drawer) = in_drawer { { in_drawer } }
         </>
     }

@@ -55,7 +55,7 @@ pub(super) fn Offer(OfferProps { view, state, results, dispatch, is_question, ro
     html! { <div class={classes!("next", state.is_dragging().then_some("stale"), is_question.then_some("secret"))} aria-busy={is_pending.then_some("true")}>{ (*offer).clone() }</div> }
 }
 
-/// An offer as a button. Without a label, it stands in a list that has one.
+/// An offer as a button. The label is empty if the button is in a list with its own heading.
 pub(super) fn card(
     (name, label): (&'static str, &'static str),
     choice: &Choice,

@@ -35,7 +35,7 @@ pub(super) struct Parts {
     pub(super) words: usize,
     /// Buttons with a `data-part` for the open tab of the drawer, such as "+ Write".
     pub(super) edits: Html,
-    /// What the marks mean.
+    /// The legend of the marks.
     pub(super) key: Html,
     /// The view's additions to the open tab of the drawer.
     pub(super) drawer: Html,

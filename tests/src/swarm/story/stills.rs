@@ -302,7 +302,7 @@ impl Still<'_> {
         Ok(())
     }
 
-    /// What a client's badge says of a request: `None` while it waits.
+    /// The words of a client's badge, and the outcome that they report: `None` while the client waits.
     fn shown_outcome(&self, client: ActorAt) -> Option<(String, Option<Outcome>)> {
         let words = texts(self.own("outcome", client)?, None).concat();
         let outcome = match words.split(' ').collect::<Vec<_>>()[..] {
