@@ -4,6 +4,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
+import { namedBySimilarity } from "./similar.mjs";
 
 // Binaryen warns once per module about the names of labels, which it drops anyway.
 const report = console.error;
@@ -25,19 +26,27 @@ const IN_FUNCTIONS = [
   "coalesce-locals", "reorder-locals", "rse", "vacuum",
 ];
 
-/** @param {Uint8Array} program */
-function optimized(program) {
+/**
+ * @param {Uint8Array} program
+ * @param {string[]} passes
+ */
+function after(program, passes) {
   const module = binaryen.readBinary(program);
-  module.runPasses([...ACROSS_CALLS, ...IN_FUNCTIONS, "reorder-globals"]);
-  // Copies of a generic function compress better next to each other.
-  module.runPasses(["reorder-functions-by-name", "strip-producers", "strip-target-features"]);
-  const result = module.emitBinary();
+  module.runPasses(passes);
+  const functions = Array.from({ length: module.getNumFunctions() }, (_, at) => module.getFunctionByIndex(at));
+  const result = { bytes: module.emitBinary(), imported: functions.filter((it) => binaryen.Function.getBody(it) === 0).length };
   module.dispose();
   return result;
 }
 
+/** @param {Uint8Array} program */
+function optimized(program) {
+  const { bytes, imported } = after(program, [...ACROSS_CALLS, ...IN_FUNCTIONS, "reorder-globals", "strip-producers"]);
+  return after(namedBySimilarity(bytes, imported), ["reorder-functions-by-name", "strip-target-features"]).bytes;
+}
+
 const [cache, ...files] = process.argv.slice(2);
-const recipe = [import.meta.url, new URL("../../node_modules/binaryen/package.json", import.meta.url)].map((file) => readFileSync(new URL(file))).join();
+const recipe = ["optimize.mjs", "similar.mjs", "../../node_modules/binaryen/package.json"].map((file) => readFileSync(new URL(file, import.meta.url))).join();
 mkdirSync(cache, { recursive: true });
 for (const file of files) {
   // The cache has the last result for each file name, followed by a hash of what it was made from.
