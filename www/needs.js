@@ -32,13 +32,14 @@ export const savesData = () => Boolean(/** @type {any} */ (globalThis).navigator
 /**
  * The parts that the playground loads for some views.
  * @param {string[]} views
- * @param {boolean} mayBeOnStage
+ * @param {{ stage: boolean, diagrams: boolean }} pictures Those that a replicated run may open with.
  */
-function partsFor(views, mayBeOnStage) {
+function partsFor(views, pictures) {
   const parts = partsWith(views);
   // Only the ring works without the other settings and examples.
   if (parts.some((part) => part !== "ring")) parts.unshift("vocabulary");
-  if (mayBeOnStage && views.some((view) => WITH_STAGE.includes(view))) parts.push("stage");
+  if (pictures.stage && views.some((view) => WITH_STAGE.includes(view))) parts.push("stage");
+  if (pictures.diagrams && views.includes("time")) parts.push("diagrams");
   return parts;
 }
 
@@ -56,8 +57,9 @@ const urlOf = (file) => String(new URL(file, import.meta.url));
 export function preload(address, known) {
   const fields = new URLSearchParams(address.replace(/^[#?]/, "")), picture = fields.get("picture");
   // Without a picture, most runs open on the stage. Challenges don't.
-  const mayBeOnStage = picture ? picture === "stage" : !fields.has("challenge") && !savesData();
-  const urls = filesOf(partsFor(fields.get("show")?.split("_") ?? [], mayBeOnStage)).map(urlOf);
+  const isOnStage = picture ? picture === "stage" : !fields.has("challenge");
+  const pictures = { stage: isOnStage && (Boolean(picture) || !savesData()), diagrams: !isOnStage };
+  const urls = filesOf(partsFor(fields.get("show")?.split("_") ?? [], pictures)).map(urlOf);
   for (const href of urls.filter((url) => !known.includes(url))) {
     document.head.append(Object.assign(document.createElement("link"), { rel: "preload", as: "fetch", crossOrigin: "", href }));
   }
@@ -68,5 +70,5 @@ export function preload(address, known) {
  * @param {string[]} views
  */
 export function filesOfViews(views) {
-  return [...FIRST, ...filesOf(["playground", ...partsFor(views, true)])].map(urlOf);
+  return [...FIRST, ...filesOf(["playground", ...partsFor(views, { stage: true, diagrams: false })])].map(urlOf);
 }

@@ -40,8 +40,10 @@ async function drawn(address, views) {
   narrowStage.classList.add("for-narrow");
   wideStage.after(narrowStage);
   page.setAttribute("data-address", address);
+  // Examples share an instance of the program, so it has loaded the pictures of the others too.
+  const otherPicture = page.querySelector(".on-stage") ? "diagrams" : "stage", isChallenge = parts.includes("challenge");
   // xtask/src/page.rs turns these into tags that preload their files.
-  page.setAttribute("data-parts", parts.join(" "));
+  page.setAttribute("data-parts", parts.filter((part) => isChallenge || part !== otherPicture).join(" "));
   freeze(page);
   return page.outerHTML;
 }

@@ -72,7 +72,7 @@ pub const VISITS: &[Visit] = &[
     page("ring page with its drawer", &[&["playground", "ring", "drawer"]], 1.0, 750),
     page("ring page with dialogs", &[PAGE, &["ring", "drawer", "dialogs"]], 0.5, 1_500),
     page("timeline link", &[TIMELINE], 16.0, 1_600),
-    page("timeline page without the stage", &[PAGE, &["timeline"]], 3.0, 1_480),
+    page("timeline page without the stage", &[PAGE, &["timeline", "diagrams"]], 3.0, 1_480),
     page("Raft link", &[PAGE, &["consensus", "stage"]], 6.0, 1_755),
     page("several leaders page", &[PAGE, &["leaders", "stage"]], 1.0, 1_690),
     page("hot spots page", &[PAGE, &["load"]], 1.0, 1_160),
@@ -81,15 +81,15 @@ pub const VISITS: &[Visit] = &[
     page("racks with a challenge", &[PAGE, &["racks", "challenge"]], 0.8, 1_300),
     page("transactions page", &[PAGE, &["changes"]], 1.0, 970),
     page("timeline with causes", &[TIMELINE, &["causes"]], 1.0, 1_880),
-    page("timeline with a challenge", &[TIMELINE, &["challenge"]], 1.0, 1_805),
-    page("timeline with an opponent", &[TIMELINE, &["opponent"]], 1.0, 2_145),
+    page("timeline with a challenge", &[TIMELINE, &["challenge", "diagrams"]], 1.0, 1_805),
+    page("timeline with an opponent", &[TIMELINE, &["opponent", "diagrams"]], 1.0, 2_145),
     Visit {
         scripts: &[PAGE_SCRIPTS, &["editor.js"]],
         ..page("timeline with its text", &[TIMELINE, &["text"]], 1.0, 2_480)
     },
     page(
         "timeline with drawers and dialogs",
-        &[TIMELINE, &["causes", "ring", "drawer", "timeline_drawer", "dialogs"]],
+        &[TIMELINE, &["causes", "ring", "drawer", "timeline_drawer", "dialogs", "diagrams"]],
         2.0,
         2_255,
     ),

@@ -11,23 +11,38 @@ pub(crate) use lazy::LazyDialog;
 pub(crate) use share::share_button;
 
 use crate::parts::{NotLoaded, part};
-use std::rc::Rc;
+use quorate_figures::{picture::Element, timeline, view::Results};
+use std::{cell::Cell, rc::Rc};
 use yew::{html::BaseComponent, prelude::*, virtual_dom::VComp};
 
 pub(crate) struct Dialogs {
     examples: fn(examples::ExamplesProps) -> Html,
     share: fn(share::ShareProps) -> Html,
     pub(crate) keys: fn(KeysDialogProps) -> Html,
+    /// Only dialogs draw the timeline as a still, so a page that has just opened doesn't have that code.
+    timeline_still: fn(&Results, f64) -> Option<Element>,
 }
 
 part!(dialogs: Dialogs = Dialogs {
     examples: draw::<examples::Examples>,
     share: draw::<share::Share>,
     keys: draw::<keys::KeysDialog>,
+    timeline_still: timeline::VIEW.picture,
 });
 
+thread_local! {
+    static LOADED: Cell<Option<&'static Dialogs>> = const { Cell::new(None) };
+}
+
 pub(crate) async fn load_dialogs() -> Result<&'static Dialogs, NotLoaded> {
-    dialogs().await
+    let dialogs = dialogs().await?;
+    LOADED.set(Some(dialogs));
+    Ok(dialogs)
+}
+
+/// `None` until the dialogs have loaded.
+pub(crate) fn timeline_still(results: &Results, width: f64) -> Option<Element> {
+    (LOADED.get()?.timeline_still)(results, width)
 }
 
 fn draw<C: BaseComponent>(props: C::Properties) -> Html {

@@ -50,7 +50,7 @@ pub async fn start(
     for entry in catalog::shown_entries(&scenario).filter(|entry| is_drawn || entry.pane == Pane::Ring) {
         // After a failure, the page says so in the view's place, and offers another try.
         let panes = bundles::needed_for(entry.pane, &scenario);
-        drop(bundles::load_with_stage(panes, scenario.diagram(true) == DiagramKind::Stage).await);
+        drop(bundles::load_with_picture(panes, scenario.diagram(true) == DiagramKind::Stage).await);
     }
     if is_drawn && scenario.is_challenge() {
         super::challenge::prepare().await;

@@ -208,15 +208,17 @@ pub(crate) fn needed_for(pane: Pane, scenario: &Scenario) -> Vec<Pane> {
     }
 }
 
-/// Loads views, and also the stage if they open on it. Returns the engines that they need.
-pub(crate) async fn load_with_stage(panes: Vec<Pane>, is_on_stage: bool) -> Result<Engines, NotLoaded> {
+/// Loads views, and also the picture that they open with. Returns the engines that they need.
+pub(crate) async fn load_with_picture(panes: Vec<Pane>, is_on_stage: bool) -> Result<Engines, NotLoaded> {
     let mut engines = Engines::NONE;
     for pane in &panes {
         engines = engines.and(load(*pane).await?.engines);
     }
-    if is_on_stage && panes.into_iter().any(explain::has_story) {
-        // After a failure, the view says so in the picture's place, and offers another try.
+    // After a failure, the view says so in the picture's place, and offers another try.
+    if is_on_stage && panes.iter().copied().any(explain::has_story) {
         drop(super::load_stage().await);
+    } else if HAS_PLAYGROUND.get() && panes.contains(&Pane::Time) {
+        drop(super::load_diagrams().await);
     }
     Ok(engines)
 }
@@ -288,7 +290,7 @@ pub(crate) fn shared_results(run: Shared<Run>) -> Results {
 /// The picture of the first view that a scenario shows. `None` if it could not be loaded.
 pub(crate) async fn picture(scenario: Scenario, width: f64) -> Option<Element> {
     let pane = catalog::shown_entries(&scenario).next()?.pane;
-    let engines = load_with_stage(needed_for(pane, &scenario), false).await.ok()?;
+    let engines = load_with_picture(needed_for(pane, &scenario), false).await.ok()?;
     let (run, view) = (Run::with(engines, scenario), find(pane)?);
     (view.picture)(&Results::for_views(Shared::new(run), [view]), width)
 }

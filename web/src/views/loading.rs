@@ -1,4 +1,4 @@
-use super::bundles::load_with_stage;
+use super::bundles::load_with_picture;
 use crate::{
     components::{
         Dispatch,
@@ -30,7 +30,7 @@ pub(super) fn Loading(LoadingProps { panes, is_on_stage, is_beside, dispatch }: 
         Action::AddPart(engines)
     });
     let is_on_stage = *is_on_stage;
-    let retry = use_loading(move || load_with_stage(panes.clone(), is_on_stage), on_load);
+    let retry = use_loading(move || load_with_picture(panes.clone(), is_on_stage), on_load);
     // A slow run follows. It shows its own progress, and the reader may stop it.
     if *has_arrived {
         html! { <section {class} /> }

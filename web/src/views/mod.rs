@@ -27,7 +27,7 @@ pub(crate) use drawer::DrawerContents;
 pub(crate) use extras::{EXTRAS, Extras};
 pub(crate) use loading::placeholder;
 pub(crate) use player::{Command, Commands};
-pub(crate) use sequence::{DIAGRAMS, choosing, load_stage, loaded_stage};
+pub(crate) use sequence::{DIAGRAMS, choosing, load_diagrams, load_stage, loaded_stage};
 pub(crate) use stale_reads::SpawnWorker;
 pub(crate) use story::heading;
 

@@ -8,7 +8,7 @@ mod pictures;
 mod rows;
 
 pub(super) use drawer::{Opened, contents};
-pub(crate) use pictures::{DIAGRAMS, choosing, load_stage, loaded_stage};
+pub(crate) use pictures::{DIAGRAMS, choosing, load_diagrams, load_stage, loaded_stage};
 
 use super::{
     ViewProps,
@@ -44,6 +44,14 @@ pub(crate) struct Edition {
     pub(crate) sequence: &'static SequenceView,
     /// Its sections in the open tab, and the key to its marks.
     pub(super) drawer: fn(&Opened<'_>) -> (Html, Html),
+    /// Draws the story and the diagram. `None` until they have loaded.
+    pub(super) diagrams: fn() -> Option<DrawPicture>,
+}
+
+type DrawPicture = fn(SequenceProps) -> Html;
+
+fn draw_diagrams(props: SequenceProps) -> Html {
+    html! { <Sequence ..props /> }
 }
 
 impl PartialEq for Edition {
@@ -54,11 +62,16 @@ impl PartialEq for Edition {
 
 impl Edition {
     pub(crate) const fn new(sequence: &'static SequenceView) -> Self {
-        Edition { sequence, drawer: contents }
+        Edition { sequence, drawer: contents, diagrams: || Some(draw_diagrams) }
     }
 
     pub(crate) const fn without_drawer(sequence: &'static SequenceView) -> Self {
-        Edition { sequence, drawer: |_| Default::default() }
+        Edition { drawer: |_| Default::default(), ..Edition::new(sequence) }
+    }
+
+    /// Most runs open on the stage, so this edition loads the other pictures when they are first shown.
+    pub(crate) const fn on_arrival(sequence: &'static SequenceView) -> Self {
+        Edition { diagrams: pictures::loaded_diagrams, ..Edition::without_drawer(sequence) }
     }
 
     pub(crate) fn draw(&'static self, view: ViewProps) -> Html {
@@ -68,7 +81,7 @@ impl Edition {
 
 /// The properties of each picture of a replicated run.
 #[derive(Clone, Properties, PartialEq)]
-struct SequenceProps {
+pub(super) struct SequenceProps {
     edition: &'static Edition,
     view: ViewProps,
     /// A widget's buttons that choose the picture.

@@ -1,6 +1,6 @@
-//! Chooses the picture of a replicated run: the stage, the story, or the diagram to scale. The stage loads when it is first shown.
+//! Chooses the picture of a replicated run: the stage, the story, or the diagram to scale. They load when they are first shown.
 
-use super::{Edition, Sequence, SequenceProps, live};
+use super::{DrawPicture, Edition, SequenceProps, draw_diagrams, live};
 use crate::{
     components::{Dispatch, focus},
     parts::{NotLoaded, part, use_loading},
@@ -32,14 +32,26 @@ pub(crate) fn choosing(kind: DiagramKind, usual: DiagramKind) -> Edit {
 }
 
 pub(crate) struct StagePart {
-    draw: fn(SequenceProps) -> Html,
+    draw: DrawPicture,
     pub(crate) camera: &'static Camera,
 }
 
 part!(stage: StagePart = StagePart { draw: live::draw, camera: &CAMERA });
+part!(diagrams: DrawPicture = draw_diagrams);
 
 thread_local! {
     static LOADED: Cell<Option<&'static StagePart>> = const { Cell::new(None) };
+    static LOADED_DIAGRAMS: Cell<Option<DrawPicture>> = const { Cell::new(None) };
+}
+
+/// The view must have loaded, as for the stage.
+pub(crate) async fn load_diagrams() -> Result<(), NotLoaded> {
+    LOADED_DIAGRAMS.set(Some(*diagrams().await?));
+    Ok(())
+}
+
+pub(super) fn loaded_diagrams() -> Option<DrawPicture> {
+    LOADED_DIAGRAMS.get()
 }
 
 /// The view must have loaded, because the stage's file leaves out the code that they share.
@@ -66,34 +78,38 @@ pub(super) fn Pictures(PicturesProps { edition, view }: &PicturesProps) -> Html 
     let was_on_stage = use_memo((), |()| Cell::new(false));
     was_on_stage.set(was_on_stage.get() || shown == DiagramKind::Stage);
     let has_stage = was_on_stage.get();
-    let is_waiting = shown == DiagramKind::Stage && loaded_stage().is_none();
+    let is_stage = shown == DiagramKind::Stage;
+    let draw = if is_stage { loaded_stage().map(|stage| stage.draw) } else { (edition.diagrams)() };
+    let is_waiting = draw.is_none();
     let choice = html! { if view.has_controls() && view.widget.is_some() { <Choice {shown} {usual} {has_stage} {is_waiting} {wants_focus} dispatch={view.dispatch.clone()} /> } };
     let props = SequenceProps { edition, view: view.clone(), choice };
-    match (shown, loaded_stage()) {
-        (DiagramKind::Stage, Some(stage)) => (stage.draw)(props),
-        (DiagramKind::Stage, None) => {
-            let results =
-                Results { at_ns: view.state.scenario().experiment().until_ns(), ..view.results.clone() };
-            let figure = html! { <Waiting on_load={Callback::from(move |()| update.force_update())} /> };
-            section(
-                edition.sequence.view,
-                view,
-                &results,
-                Parts { figure, dock: props.choice, ..Parts::default() },
-            )
-        }
-        _ => html! { <Sequence ..props /> },
+    match draw {
+        Some(draw) => draw(props),
+        None => waiting(props, is_stage, update),
     }
+}
+
+/// Shows the view without its picture, and updates it once that has loaded.
+pub(super) fn waiting(props: SequenceProps, is_stage: bool, update: UseForceUpdateHandle) -> Html {
+    let SequenceProps { edition, view, choice } = props;
+    let results = Results { at_ns: view.state.scenario().experiment().until_ns(), ..view.results.clone() };
+    let on_load = Callback::from(move |()| update.force_update());
+    // The key starts another download if the reader turns to the other picture meanwhile.
+    let figure = html! { <Waiting key={u8::from(is_stage)} {is_stage} {on_load} /> };
+    section(edition.sequence.view, &view, &results, Parts { figure, dock: choice, ..Parts::default() })
 }
 
 #[derive(Properties, PartialEq)]
 struct WaitingProps {
+    is_stage: bool,
     on_load: Callback<()>,
 }
 
 #[component]
-fn Waiting(WaitingProps { on_load }: &WaitingProps) -> Html {
-    placeholder(classes!("stage", "awaited"), use_loading(load_stage, on_load.clone()))
+fn Waiting(WaitingProps { is_stage, on_load }: &WaitingProps) -> Html {
+    let is_stage = *is_stage;
+    let load = move || async move { if is_stage { load_stage().await } else { load_diagrams().await } };
+    placeholder(classes!("stage", "awaited"), use_loading(load, on_load.clone()))
 }
 
 #[derive(Properties, PartialEq)]

@@ -22,12 +22,12 @@ use verdicts::verdicts;
 use versions::Versions;
 use yew::prelude::*;
 
-pub(crate) static ON_PAGE: Edition = Edition { sequence: &WHOLE, drawer };
+pub(crate) static ON_PAGE: Edition = Edition { drawer, ..Edition::new(&WHOLE) };
 static WHOLE: SequenceView = SequenceView { view: &WHOLE_VIEW, ..timeline::SEQUENCE };
 static WHOLE_VIEW: View = timeline::with_presenters::<LoadedPresenters>(&timeline::VIEW);
-pub(crate) static ON_ARRIVAL: Edition = Edition::without_drawer(&BRIEF);
+pub(crate) static ON_ARRIVAL: Edition = Edition::on_arrival(&BRIEF);
 static BRIEF: SequenceView = SequenceView { view: &BRIEF_VIEW, ..timeline::SEQUENCE };
-static BRIEF_VIEW: View = WHOLE_VIEW.without_drawer();
+static BRIEF_VIEW: View = View { picture: crate::dialogs::timeline_still, ..WHOLE_VIEW.without_drawer() };
 pub(crate) static IN_WIDGETS: Edition = Edition::without_drawer(&FOR_WIDGETS);
 static FOR_WIDGETS: SequenceView = SequenceView { view: &WIDGET_VIEW, ..timeline::SEQUENCE };
 static WIDGET_VIEW: View = timeline::with_presenters::<LoadedPresenters>(&timeline::IN_WIDGETS);

@@ -95,8 +95,12 @@ fn Live(props: &SequenceProps) -> Html {
     let results =
         Results { at_ns: view.results.run.scenario().experiment().until_ns(), ..view.results.clone() };
     let (chosen, on_lane) = use_choice::<Option<usize>>();
+    let update = use_force_update();
     let Some((reel, lane)) = use_reel(view, &results, chosen) else {
-        return html! { <super::Sequence ..props.clone() /> };
+        return match (props.edition.diagrams)() {
+            Some(draw) => draw(props.clone()),
+            None => super::pictures::waiting(props.clone(), false, update),
+        };
     };
     html! { <Playing common={props.clone()} {results} {reel} {lane} on_lane={on_lane.reform(Some)} /> }
 }
