@@ -9,6 +9,7 @@ pub mod history;
 pub mod marks;
 pub mod picture;
 pub mod player;
+pub mod shapes;
 mod shared;
 pub mod target;
 pub mod text;

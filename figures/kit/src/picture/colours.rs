@@ -12,6 +12,8 @@ pub enum Paint {
     Paper,
     /// The background of bars and controls.
     Well,
+    /// A raised ground on the board, such as a rack or the band of a setup.
+    Card,
     /// Text, and the followed key with its path around the ring.
     Ink,
     /// Secondary text, and the hash mod N result in comparisons with the ring.
@@ -60,9 +62,10 @@ pub enum Palette {
     Page,
 }
 
-const PLAIN: [(Paint, &str, &str, &str); 25] = [
+const PLAIN: [(Paint, &str, &str, &str); 26] = [
     (Paint::Paper, "var(--paper)", "#ffffff", "#0b0d17"),
     (Paint::Well, "var(--well)", "#f2f4fb", "#151a2c"),
+    (Paint::Card, "var(--card)", "#ffffff", "#20263e"),
     (Paint::Ink, "var(--ink)", "#151a2b", "#eef0f8"),
     (Paint::Soft, "var(--soft)", "#535b73", "#a8afc8"),
     (Paint::Edge, "var(--edge)", "#7a819a", "#7e86a5"),

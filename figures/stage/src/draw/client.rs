@@ -3,13 +3,13 @@
 use super::{
     Canvas, Layer,
     server::roughly,
-    shapes::{Look, PILL_HEIGHT, disc, gauge, line, outlined, pill, pill_width, slab},
+    shapes::{Look, PILL_HEIGHT, gauge, monitor, person, pill, pill_width},
 };
 use crate::{
     layout::{Area, Spot, words::first_fitting},
     run::{Kind, write_of},
 };
-use quorate_kit::picture::{Element, Paint, Path};
+use quorate_kit::picture::{Element, Paint};
 use quorate_model::trace::{
     OpAt, OpKind, Operation, Outcome, Trace,
     journal::{Note, Timer},
@@ -22,34 +22,11 @@ const WAIT_HOPS: u64 = 30;
 impl Canvas<'_> {
     pub(super) fn client(&mut self, member: usize) {
         let spot @ &Spot { centre: (x, y), radius, .. } = &self.layout.spots[member];
-        let unit = radius / 21.0;
-        let point = |right: f64, down: f64| (x + right * unit, y + down * unit);
         let (figure, status) = if self.stage.cast.members[member].kind == Kind::Monitor {
-            let eye = Path::default()
-                .to(point(-12.0, 0.0))
-                .curve(point(0.0, -13.0), point(12.0, 0.0))
-                .curve(point(0.0, 13.0), point(-12.0, 0.0));
-            let body = outlined(
-                slab((x, y), (1.6 * radius, 1.6 * radius), 12.0 * unit, Paint::Paper),
-                Paint::Edge,
-                1.5,
-            );
             let low = self.timer(member).and_then(|timer| self.timer_ring(member, timer));
-            (
-                [body, line(eye, Paint::Soft, 2.0), disc((x, y), 3.5 * unit, Paint::Soft)],
-                low.map(|(words, paint)| (words.into(), Look::plain(paint))),
-            )
+            (monitor((x, y), radius), low.map(|(words, paint)| (words.into(), Look::plain(paint))))
         } else {
-            let bust = Path::default()
-                .to(point(-10.0, 11.0))
-                .curve(point(-10.0, 3.0), point(0.0, 3.0))
-                .curve(point(10.0, 3.0), point(10.0, 11.0));
-            let figure = [
-                disc((x, y), radius, Paint::Ink),
-                disc(point(0.0, -5.0), 5.5 * unit, Paint::Paper),
-                Element::path(bust.close().0, Paint::Paper),
-            ];
-            (figure, self.request_of(member).map(|op| self.outcome(member, op)))
+            (person((x, y), radius), self.request_of(member).map(|op| self.outcome(member, op)))
         };
         self.add_own(Layer::Cast, member, "figure", Element::group().children(figure));
         self.name(member, Paint::Ink, if spot.is_beside && status.is_none() { 11.0 } else { 0.0 });

@@ -2,14 +2,12 @@
 
 use super::{
     Canvas,
-    shapes::{bold, polygon, slab, text},
+    shapes::{HINT_HEIGHT, hint, hint_width},
 };
-use quorate_kit::picture::{Element, Paint, text_width};
+use quorate_kit::picture::Element;
 use quorate_model::trace::Running;
 
 const WORDS: &str = "Press to crash";
-const TYPE_SIZE: f64 = 14.0;
-const HEIGHT: f64 = 30.0;
 /// From the edge of the disc to the hint's box, which leaves room for a ring and for the tip.
 const GAP: f64 = 20.0;
 
@@ -17,7 +15,7 @@ impl Canvas<'_> {
     /// `None` if no running node has free room at its side.
     pub(super) fn hint(&mut self) -> Option<Element> {
         let (stage, at_ns) = (self.stage, self.at_ns);
-        let width = text_width(WORDS, TYPE_SIZE, true) + 20.0;
+        let width = hint_width(WORDS);
         let is_running = |member: &usize| {
             stage.cast.members[*member].pile == 0 && stage.server(*member, at_ns).running == Running::On
         };
@@ -26,16 +24,8 @@ impl Canvas<'_> {
             running.flat_map(|member| [(member, 1.0), (member, -1.0)]).find_map(|(member, side)| {
                 let spot = &self.layout.spots[member];
                 let centre = (spot.centre.0 + side * (spot.radius + GAP + width / 2.0), spot.centre.1);
-                Some((self.claim(&mut [centre].into_iter(), (width, HEIGHT))?, side))
+                Some((self.claim(&mut [centre].into_iter(), (width, HINT_HEIGHT))?, side))
             })?;
-        let tip = [(side, -6.0), (-7.0 * side, 0.0), (side, 6.0)];
-        Some(
-            Element::group()
-                .keyed("hint")
-                .with("class", "hint")
-                .child(polygon(&tip, (centre.0 - side * width / 2.0, centre.1), 1.0, Paint::Ink))
-                .child(slab(centre, (width, HEIGHT), 10.0, Paint::Ink))
-                .child(bold(text(centre, WORDS, TYPE_SIZE, Paint::Paper))),
-        )
+        Some(hint(centre, WORDS, side))
     }
 }

@@ -10,7 +10,6 @@ mod marks;
 mod messages;
 mod miniature;
 mod server;
-mod shapes;
 mod words;
 
 pub use words::Subtitle;
@@ -20,6 +19,7 @@ use crate::{
     layout::{Area, LINE, Rift, words::SMALL},
     run::{Kind, Network},
 };
+use quorate_kit::shapes::{self, bold, ease, faded, line, outlined, ring, slab, text_from};
 use quorate_kit::{
     grip::Point,
     picture::{Element, Paint, Part, Path},
@@ -29,7 +29,6 @@ use quorate_model::{
     util::Unit,
 };
 use quorate_story_figure::{named_colour, value};
-use shapes::{bold, ease, faded, line, outlined, ring, slab, text_from};
 
 /// Longer than any movement.
 const LONG_AGO_S: f64 = 9.0;
