@@ -97,7 +97,9 @@ fn add_text(words: &mut Vec<Html>, text: &str) {
     if let Some(last) = words.last_mut().filter(|_| rest != text) {
         *last = html! { <span class="joined">{ last.clone() }{ &text[..text.len() - rest.len()] }</span> };
     }
-    words.push(rest.into());
+    // A phone has no room for words that only join the menus.
+    let is_filler = ["with", "that says"].contains(&rest.trim());
+    words.push(if is_filler { html! { <>{ " " }<span class="filler">{ rest.trim() }</span>{ " " }</> } } else { rest.into() });
 }
 
 /// The list is invisible and covers the word, so the word is only as wide as its own text.

@@ -1,4 +1,4 @@
-//! The sentence of a replicated run: "3 nodes with one leader that confirms at once".
+//! The sentence of a replicated run: "3 nodes with one leader that says “ok” at once".
 
 use super::editor::modes;
 use crate::{
@@ -12,7 +12,7 @@ use quorate_model::{
     util::{NodeId, OrderBy, distinct, limit},
 };
 
-/// The ways to confirm a write, worded to follow "that confirms".
+/// The ways to confirm a write, worded to follow "that says “ok”".
 const CONFIRMS: [(&str, &str); 9] = [
     ("off", "from memory"),
     ("async", "at once"),
@@ -65,7 +65,7 @@ pub(super) fn sentence(scenario: &Scenario) -> Vec<BarItem> {
     if scenario.experiment().traits().has_leader {
         let reads = Setting::find(key::READS).map(|(setting, _)| setting.control());
         let reads = if let Some(Control::List(choices)) = reads { choices } else { &[] };
-        items.extend([words(" that confirms "), rule(scenario, ("Confirm a write", "ack"), &CONFIRMS)]);
+        items.extend([words(" that says "), words("“ok” "), rule(scenario, ("Confirm a write", "ack"), &CONFIRMS)]);
         let is_usual = values(scenario, "reads").iter().all(|value| value == "leader");
         items.extend([
             if is_usual { BarItem::More } else { words(", reads from ") },

@@ -17,7 +17,7 @@ rule_words! {
         actions: Listed(&[
             ("off", "Say “ok” before the write is on any disk"),
             ("async", "Say “ok” without waiting for a follower"),
-            ("remote-write", "Wait until a follower has received the write before saying “ok”"),
+            ("remote-write", "Say “ok” once a follower has it"),
             ("semi.1", "Wait for one follower before saying “ok”"),
             ("semi.2", "Wait for two followers before saying “ok”"),
             ("remote-apply", "Wait until a follower can show the write before saying “ok”"),
