@@ -50,7 +50,7 @@ pub struct RenderOptions {
     #[tsify(optional, type = "number")]
     width: Option<Pixels>,
     /// The maximum height in pixels, 160 to 4,000. Pictures are only as tall as they need to be, except that a sequence diagram
-    /// uses the full height.
+    /// spreads its rows over the height, and is taller if they need more.
     #[tsify(optional, type = "number")]
     height: Option<Pixels>,
     /// Defaults to the theme in the address.
@@ -59,10 +59,10 @@ pub struct RenderOptions {
     /// The moment to show in a `sequence`, `story`, `stage` or `versions` picture. Defaults to the time in the address.
     #[tsify(optional)]
     at: Option<Instant>,
-    /// Gives each step of a sequence the same height, instead of drawing it to scale. False by default.
+    /// Gives each step of a sequence the same width, instead of its true time. False by default.
     #[tsify(optional)]
     flat: Option<bool>,
-    /// Includes heartbeats and the failover monitor in a sequence diagram. False by default.
+    /// Includes all nodes, heartbeats, votes and the failover monitor in a sequence diagram. False by default.
     #[tsify(optional)]
     upkeep: Option<bool>,
     /// Adds a legend below a sequence diagram. True by default.

@@ -78,7 +78,7 @@ pub(crate) fn page(templates: &Templates, lessons: &[Lesson], challenges: &[Pose
             path => path::levels(lessons, "")?,
             lesson_count => lessons.len(),
             lag => scenario("v=1&s=lag-alert")?.opened().address(),
-            lost_write => scenario("v=1&s=crash-modes")?.opened().address(),
+            lost_write => scenario("v=1&s=one-crash")?.opened().address(),
             posters => path::posters(lessons)?,
             example => JOINED,
             still,

@@ -297,14 +297,17 @@ fn a_node_that_gets_a_retried_write_is_not_said_to_drop_it() {
 }
 
 #[test]
-fn a_cut_to_scale_names_its_nodes() {
+fn a_cut_in_the_timing_diagram_names_its_nodes() {
     let names = |text: &str| {
         let results = results(&read(text));
         let lanes = SequenceView::all_lanes(&results);
-        let window =
-            timeline::View { from_ns: 0, to_ns: results.at_ns, height: timeline::Height::Axis(500.0) };
-        let layout = timeline::DiagramLayout::new(&lanes, window, timeline::Options::default(), 890.0);
-        quorate_figures::picture::to_html(&timeline::script(&lanes, &layout))
+        let window = timeline::View { from_ns: 0, to_ns: results.at_ns, height: None };
+        quorate_figures::picture::to_html(&timeline::sequence(
+            &lanes,
+            window,
+            &timeline::Options::default(),
+            890.0,
+        ))
     };
     assert!(names(KAFKA).contains(">broker-101 cut off<"));
     let one_link = KAFKA.replace("the leader and the others", "broker-101 and broker-103");

@@ -6,7 +6,7 @@ use crate::{
     racks, ranges,
     ring::{self, moved},
     stale_reads,
-    timeline::{self, Heading, Height, Options, View, sequence},
+    timeline::{self, Options, SequenceView, sequence},
     versions,
     view::Results,
 };
@@ -84,9 +84,9 @@ pub struct Drawing {
     pub palette: Palette,
     /// The time shown by a sequence diagram or version chart, in nanoseconds. `None` uses the scenario's time.
     pub at_ns: Option<u64>,
-    /// Gives each step of a sequence the same height, instead of drawing it to scale.
+    /// Gives each step of a sequence the same width, instead of its true time.
     pub is_flat: bool,
-    /// Shows heartbeats and the monitor in a sequence.
+    /// Shows all nodes and all messages in a sequence, with heartbeats, votes and the monitor.
     pub has_upkeep: bool,
     /// Adds a legend below a sequence diagram.
     pub has_legend: bool,
@@ -210,25 +210,18 @@ fn first_key_versions(run: &Run, drawing: Drawing) -> Option<Element> {
     versions::versions(history, drawing.size.width)
 }
 
-/// The default height of a sequence diagram in pixels. Used if the requested height is `MAX_HEIGHT` or more.
-const DEFAULT_HEIGHT: f64 = 481.6;
+/// A request for this height, or more, leaves the rows of a sequence at their usual distance.
 const MAX_HEIGHT: f64 = 4_000.0;
 
 fn sequence_of_run(run: &Run, drawing: Drawing) -> Option<Element> {
     (timeline::ENTRY.check)(run).ok()?;
     let results = Results::for_views(Shared::new(run.clone()), [&timeline::VIEW]);
     let results = Results { at_ns: drawing.at_ns.unwrap_or(results.at_ns), ..results };
-    let lanes = Some(timeline::lanes(&results)).filter(|lanes| !lanes.is_empty())?;
-    let asked = drawing.size.height;
-    let height = Height::Axis(if asked < MAX_HEIGHT { asked } else { DEFAULT_HEIGHT });
-    let view = View { from_ns: 0, to_ns: run.scenario().experiment().until_ns(), height };
-    let options = Options {
-        is_flat: drawing.is_flat,
-        has_upkeep: drawing.has_upkeep,
-        has_legend: drawing.has_legend,
-        heading: Heading::Full,
-        ..timeline::SequenceView::still(&results, lanes.len())
-    };
+    let lanes = Some(SequenceView::all_lanes(&results)).filter(|lanes| !lanes.is_empty())?;
+    let height = Some(drawing.size.height).filter(|height| *height < MAX_HEIGHT);
+    let (view, still) = SequenceView::still(&results, lanes.len(), height);
+    let Drawing { is_flat, has_upkeep, has_legend, .. } = drawing;
+    let options = Options { is_flat, has_upkeep, has_legend, has_titles: true, ..still };
     Some(sequence(&lanes, view, &options, drawing.size.width))
 }
 

@@ -12,7 +12,7 @@ use crate::{
     ring::{self, Size},
     story::{self, Pins},
     text::{counted, span},
-    timeline::{self, DiagramLayout, Options, player::Playback},
+    timeline::{self, Options, SequenceView, player::Playback},
 };
 use quorate_model::{scenario::Pane, util::NodeId};
 
@@ -27,8 +27,8 @@ pub(super) const RINGS_WITH_KEY: [(&str, Size); 2] = [
 ];
 /// The width of the bars next to a ring.
 const BARS: f64 = 230.0;
-/// The length of the time axis.
-const TIME: f64 = 380.0;
+/// The height of a timing diagram with several bands.
+const COMPARISON_HEIGHT: f64 = 440.0;
 /// A picture with heartbeats shows only this much of the end of a run, so that they stay apart.
 const HEARTBEATS_NS: u64 = 550_000_000;
 
@@ -43,7 +43,6 @@ type Draw = fn(&Scene, f64) -> Vec<Element>;
 /// The pictures that a figure can ask for by name. The default is the picture of the figure's view.
 pub(super) static NAMED: &[(&str, Draw)] = &[
     ("heartbeats", |scene, width| (scene.toolkit.sequences)(scene, width, true)),
-    // Without a legend, for a text that explains the marks.
     ("messages", |scene, width| (scene.toolkit.sequences)(scene, width, false)),
     ("latency", |scene, width| latency(scene).iter().map(|bars| bars.draw(width)).collect()),
     ("orders", |scene, width| super::orders::orders(scene, width).into_iter().collect()),
@@ -116,7 +115,6 @@ pub(super) fn legend(scene: &Scene, wish: &Wish<'_>) -> Option<Element> {
         Pane::Ring if wish.picture.is_none() && scene.run().modulo().is_none() => {
             Some(legend::of_ring(scene, wish.has_key))
         }
-        Pane::Time if wish.picture.is_none() => (scene.toolkit.legend)(scene),
         _ => None,
     }
 }
@@ -134,13 +132,6 @@ pub(super) fn story(scene: &Scene, width: f64, colours: &[&str]) -> Option<Eleme
     let diagram = story::diagram(told, (width, STORY_HEIGHT));
     let is_playing = results.at_ns < experiment.until_ns();
     Some(diagram.picture().children(is_playing.then(|| diagram.overlay(results.at_ns, false))))
-}
-
-pub(super) fn sequence_legend(scene: &Scene) -> Option<Element> {
-    let playback = scene.results.get::<Playback>()?;
-    let (lanes, window, options) = window(scene, playback, false);
-    let layout = DiagramLayout::new(&lanes, window, options, WIDE);
-    Some(timeline::legend::list(&lanes, &layout))
 }
 
 /// A picture for the page, with its description as a label.
@@ -207,34 +198,15 @@ fn latency(scene: &Scene) -> Option<Bars> {
     })
 }
 
-fn window<'a>(
-    scene: &Scene,
-    playback: &'a Playback,
-    has_upkeep: bool,
-) -> (Vec<timeline::Lane<'a>>, timeline::View, Options) {
-    let from_ns = if has_upkeep { playback.until_ns().saturating_sub(HEARTBEATS_NS) } else { 0 };
-    let window = timeline::View { from_ns, to_ns: playback.until_ns(), height: timeline::Height::Axis(TIME) };
-    // It takes a network split to get two leaders at once. Without a split, epochs would only puzzle beginners.
-    let hides_epochs = playback.trace(0).is_none_or(|trace| trace.splits.is_empty());
-    let about_ns = timeline::stories(&scene.results).map(|stories| stories.main().fact.at_ns);
-    let heading = if playback.mode_count() > 1 { timeline::Heading::Full } else { timeline::Heading::None };
-    let options = Options {
-        now_ns: Some(scene.results.at_ns),
-        about_ns,
-        heading,
-        has_upkeep,
-        hides_epochs,
-        ..Options::default()
-    };
-    (playback.lanes(), window, options)
-}
-
-/// The sequence diagrams, one per rule. A narrow column stacks them vertically. A single rule needs no heading.
+/// The timing diagram, with a band for each rule. A single rule needs no title.
 pub(super) fn sequences(scene: &Scene, width: f64, has_upkeep: bool) -> Vec<Element> {
     let Some(playback) = scene.results.get::<Playback>() else { return Vec::new() };
-    let (lanes, window, options) = window(scene, playback, has_upkeep);
-    let columns = if DiagramLayout::has_room_for(&lanes, width) { lanes.len().max(1) } else { 1 };
-    lanes.chunks(columns).map(|shown| timeline::sequence(shown, window, &options, width)).collect()
+    let lanes = SequenceView::all_lanes(&scene.results);
+    let (_, still) = SequenceView::still(&scene.results, lanes.len(), None);
+    let from_ns = if has_upkeep { playback.until_ns().saturating_sub(HEARTBEATS_NS) } else { 0 };
+    let height = (lanes.len() > 1).then_some(COMPARISON_HEIGHT);
+    let window = timeline::View { from_ns, to_ns: playback.until_ns(), height };
+    vec![timeline::sequence(&lanes, window, &Options { has_upkeep, ..still }, width)]
 }
 
 fn rings(scene: &Scene, wish: &Wish<'_>) -> Vec<Element> {

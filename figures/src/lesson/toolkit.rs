@@ -38,7 +38,6 @@ pub struct Toolkit {
     pub(super) theatre: OpenTheatre,
     /// The tables that a figure can ask for by name.
     pub(super) tables: &'static [(&'static str, DrawTable)],
-    pub(super) legend: fn(&Scene) -> Option<Element>,
 }
 
 /// A view as a lesson shows it.
@@ -105,7 +104,6 @@ const EMPTY: Toolkit = Toolkit {
     story: |_, _, _| None,
     theatre: |_, _, _| None,
     tables: &[],
-    legend: |_| None,
 };
 
 pub static PARTITIONING: Toolkit = Toolkit {
@@ -124,7 +122,6 @@ pub static REPLICATION: Toolkit = Toolkit {
     story: picture::story,
     theatre: theatre::open,
     tables: &[("leaders", lesson::conflicts::leaders)],
-    legend: picture::sequence_legend,
 };
 
 pub static CONFLICTS: Toolkit = Toolkit {

@@ -5,7 +5,7 @@ use crate::{
     picture::Part,
     story::{self, Pins},
     timeline::{
-        self, DiagramLayout, Height, Options, SequenceView, Telling, View,
+        self, DiagramLayout, Options, SequenceView, Telling, View,
         editor::{ADDITIONS, Drawn, Editor},
     },
     view::{Choice, Results},
@@ -38,16 +38,16 @@ fn traces(scenario: &Scenario) -> Vec<Trace> {
     SequenceView::all_lanes(&shown(scenario).1).iter().map(|lane| lane.trace.clone()).collect()
 }
 
-/// A button's choices at the end of the first setup's story. The diagram to scale must offer the same requests.
+/// A button's choices at the end of the first setup's story. The timing diagram must offer the same requests.
 fn button(scenario: &Scenario, label: &str) -> Vec<Choice> {
     let (_, results) = shown(scenario);
     let (lanes, at_ns) = (SequenceView::all_lanes(&results), scenario.experiment().until_ns());
-    let window = View { from_ns: 0, to_ns: at_ns, height: Height::Whole(630.0) };
+    let window = View { from_ns: 0, to_ns: at_ns, height: Some(630.0) };
     let layout = DiagramLayout::new(&lanes[..1], window, Options::default(), 890.0);
     let telling = Telling::new(&results, Some(0)).expect("a story");
     let diagram = story::diagram(telling.scene(&Pins::default()), (890.0, 630.0));
     let part = Part::Addition(ADDITIONS.iter().position(|it| *it == label).expect(label) as u32);
-    let [told, to_scale] = [Drawn::Story(&diagram, 0), Drawn::ToScale(&layout)].map(|picture| {
+    let [told, to_scale] = [Drawn::Story(&diagram, 0), Drawn::Timing(&layout)].map(|picture| {
         Editor { scenario, lanes: &lanes, picture, at_ns, budget: None }.target(part, None).expect("a menu")
     });
     assert!(told.fact == to_scale.fact && (!told.is_direct || told.choices == to_scale.choices));

@@ -8,7 +8,7 @@ pub mod timeline;
 pub mod versions;
 
 use quorate_kit::{
-    Shared, board, causes, challenge, chart, grip, marks, notation, picture, player, target, text,
+    Shared, board, causes, challenge, chart, grip, marks, notation, picture, player, shapes, target, text,
     time_scale, view,
 };
 use quorate_placement_views::quorums;

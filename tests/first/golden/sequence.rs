@@ -4,7 +4,7 @@ use quorate_figures::{
     chart::Curve,
     picture::{Palette, to_svg},
     timeline::{
-        Height, Lane, Options, View,
+        Lane, Options, View,
         sample::{MS, crash, many},
         sequence,
     },
@@ -16,7 +16,7 @@ use quorate_model::{
 };
 
 const WAITS: [Waits; 3] = [Waits::Leader, Waits::Any(1), Waits::All];
-const CRASH: View = View { from_ns: 0, to_ns: 56 * MS, height: Height::Axis(481.6) };
+const CRASH: View = View { from_ns: 0, to_ns: 56 * MS, height: None };
 
 /// All pictures with their names.
 pub(crate) fn pictures() -> Vec<(&'static str, String)> {
@@ -31,8 +31,8 @@ pub(crate) fn pictures() -> Vec<(&'static str, String)> {
     let busy = many(600);
     let busy_spans = Spans::new(&busy);
     let dense = [lane(&busy, &busy_spans, WAITS[1])];
-    let all = View { from_ns: 0, to_ns: busy.end_ns, height: Height::Axis(480.0) };
-    let now = Options { now_ns: Some(52 * MS), has_legend: true, ..Options::default() };
+    let all = View { from_ns: 0, to_ns: busy.end_ns, height: None };
+    let now = Options { now_ns: Some(52 * MS), has_legend: true, has_titles: true, ..Options::default() };
     let early = Options { now_ns: Some(27 * MS + MS / 2), ..now.clone() };
     let draw = |lanes: &[Lane<'_>], view, options: &Options, width, palette| {
         written(&sequence(lanes, view, options, width).with("role", "img"), palette)
@@ -61,7 +61,7 @@ fn written(picture: &quorate_figures::picture::Element, palette: Palette) -> Str
 
 fn lane<'a>(trace: &'a Trace, spans: &'a Spans, waits: Waits) -> Lane<'a> {
     let (title, subtitle) = quorate_figures::timeline::text::mode(Ack { waits, stage: Stage::Durable });
-    Lane::new((title, subtitle), trace, spans)
+    Lane { waits: Some(waits), ..Lane::new((title, subtitle), trace, spans) }
 }
 
 fn write_times(lanes: &[Lane<'_>]) -> quorate_figures::picture::Element {

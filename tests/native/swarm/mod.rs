@@ -13,3 +13,4 @@ mod racks;
 mod seeds;
 mod story;
 mod systems;
+mod timing;

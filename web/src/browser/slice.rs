@@ -14,6 +14,12 @@ impl Slice {
         Slice { end: now_ms() + SLICE_MS }
     }
 
+    /// Lets the browser draw first.
+    pub(crate) async fn after_pause() -> Self {
+        TimeoutFuture::new(0).await;
+        Slice::start()
+    }
+
     /// If the time is up, yields to the browser and starts the next slice. Returns true if it yielded.
     pub(crate) async fn pause_if_due(&mut self) -> bool {
         if now_ms() < self.end {

@@ -82,7 +82,7 @@ impl SentenceProps {
     }
 }
 
-/// Setups that differ in their waits would open to scale, which takes the reader away from what they were watching.
+/// Setups that differ in their waits would open in the timing diagram, which takes the reader away from what they were watching.
 fn staying_on_stage(scenario: &Scenario, mut edits: Vec<Edit>) -> Vec<Edit> {
     let is_on_stage = |scenario: &Scenario| scenario.diagram(true) == DiagramKind::Stage;
     if is_on_stage(scenario) && scenario.with_edits(&edits).is_ok_and(|next| !is_on_stage(&next)) {
@@ -99,7 +99,11 @@ fn add_text(words: &mut Vec<Html>, text: &str) {
     }
     // A phone has no room for words that only join the menus.
     let is_filler = ["with", "that says"].contains(&rest.trim());
-    words.push(if is_filler { html! { <>{ " " }<span class="filler">{ rest.trim() }</span>{ " " }</> } } else { rest.into() });
+    words.push(if is_filler {
+        html! { <>{ " " }<span class="filler">{ rest.trim() }</span>{ " " }</> }
+    } else {
+        rest.into()
+    });
 }
 
 /// The list is invisible and covers the word, so the word is only as wide as its own text.

@@ -73,6 +73,9 @@ pub(super) fn PictureMenu(PictureMenuProps { state, dispatch, on_present }: &Pic
         html! {
             <>
                 { for all.iter().cloned().map(item) }
+                if is_replicated(state.scenario()) && state.scenario().diagram(true) == DiagramKind::Scale {
+                    { check("upkeep", "All messages", state.has_all_messages(), &closing.reform(Action::AllMessages)) }
+                }
                 if !state.scenario().is_challenge() {
                     { for side_by_side(&state, &closing, &alone) }
                     <label>{ "Another view" }{ kinds(state.scenario(), &closing, None) }</label>

@@ -49,6 +49,8 @@ pub struct State {
     referee: Option<&'static Referee>,
     /// True from the arrival of an example until the reader does something.
     may_play: bool,
+    /// True if the timing diagram shows every node and message.
+    has_all_messages: bool,
     arrivals: u32,
     /// Keys from the user's own file. The scenario has only their count and a digest.
     user_keys: Option<Shared<UserKeys>>,
@@ -103,6 +105,8 @@ pub enum Action {
     Write(Rc<Typed>, Option<Shared<Scenario>>),
     /// Applies the suggested fix for an invalid address field. The number is an index into [`State::problems`].
     UseHint(usize),
+    /// Shows every node and message in the timing diagram, or only those that matter. This isn't an edit.
+    AllMessages(bool),
     /// Closes the list of problems with the address.
     Dismiss,
     /// Lazily loaded code has arrived. Registers the computations that it provides.
@@ -140,6 +144,7 @@ impl State {
             views,
             referee: None,
             may_play,
+            has_all_messages: false,
             arrivals: 0,
             plan: None,
             past: Rc::default(),
@@ -247,8 +252,8 @@ impl State {
             && at_end(self.scenario()) == at_end(other.scenario())
     }
 
-    const fn counters(&self) -> (u32, u32, u32, bool) {
-        (self.replays, self.parts, self.arrivals, self.may_play)
+    const fn counters(&self) -> (u32, u32, u32, bool, bool) {
+        (self.replays, self.parts, self.arrivals, self.may_play, self.has_all_messages)
     }
 
     pub fn problems(&self) -> &[Problem] {
@@ -273,6 +278,10 @@ impl State {
     /// True if the run has just arrived, and should play by itself.
     pub const fn may_play(&self) -> bool {
         self.may_play
+    }
+
+    pub const fn has_all_messages(&self) -> bool {
+        self.has_all_messages
     }
 
     /// A counter that goes up with each example or link that is opened.
@@ -321,6 +330,7 @@ impl State {
             }
             Action::Write(typed, scenario) => next.write(self, typed, scenario.as_deref()),
             Action::UseHint(at) => next.use_hint(*at),
+            Action::AllMessages(is_on) => next.has_all_messages = *is_on,
             Action::Dismiss => next.problems.clear(),
             Action::AddPart(engines) => {
                 next.plan(next.scenario().clone(), *engines);

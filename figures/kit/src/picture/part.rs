@@ -27,7 +27,7 @@ pub enum Part {
     Message(u8, MessageAt),
     Arrowhead(u8, MessageAt),
     Operation(u8, OpAt),
-    /// The card of an actor.
+    /// The head of an actor's row or column.
     Actor(u8, ActorAt),
     Lifeline(u8, ActorAt),
     /// The data centre of a node.
@@ -43,6 +43,8 @@ pub enum Part {
     Keep(u8),
     /// Removes a lane.
     Close(u8),
+    /// The nodes or clients of a lane that share a row.
+    Others(u8),
     /// A stretch of time that is folded away.
     Fold(u32),
     Clock,
@@ -94,6 +96,7 @@ impl Part {
             Part::Knob(lane, at) => ("knob", &[lane.into(), at]),
             Part::Keep(lane) => ("keep", &[lane.into()]),
             Part::Close(lane) => ("close", &[lane.into()]),
+            Part::Others(lane) => ("others", &[lane.into()]),
             Part::Fold(at) => ("fold", &[at]),
             Part::Clock => ("clock", &[]),
             Part::Addition(at) => ("addition", &[at]),
@@ -129,6 +132,7 @@ impl Part {
             ("knob", &[lane, at]) => Part::Knob(lane as u8, at),
             ("keep", &[lane]) => Part::Keep(lane as u8),
             ("close", &[lane]) => Part::Close(lane as u8),
+            ("others", &[lane]) => Part::Others(lane as u8),
             ("fold", &[at]) => Part::Fold(at),
             ("clock", []) => Part::Clock,
             ("addition", &[at]) => Part::Addition(at),
@@ -164,7 +168,7 @@ mod tests {
     #[test]
     fn every_name_is_read_back() {
         let names = "n4 r2 d1 g1 c2 p7 look-r2 range-0 token-2-5 copy-1-3 second-2-1 key plus message-1-12 arrowhead-0-3 \
-            operation-2-1 actor-0-1 lifeline-0-2 site-0-4 wire-1-0-3 event-0-9 repair-0-2 knob-0-1 keep-1 close-2 fold-0 clock \
+            operation-2-1 actor-0-1 lifeline-0-2 site-0-4 wire-1-0-3 event-0-9 repair-0-2 knob-0-1 keep-1 close-2 others-1 fold-0 clock \
             addition-3 quorum-3-1 hash-2-3 target-8";
         for name in names.split_whitespace() {
             assert_eq!(Part::parse(name).map(Part::name).as_deref(), Some(name));

@@ -1,4 +1,4 @@
-//! Raft's additions to the sequence diagram: terms and logs on the cards, and handles for the first leader and for timeouts.
+//! Raft's additions to the timing diagram: what the logs have, and handles for the first leader and for timeouts.
 
 use super::{
     choices, logs,
@@ -6,23 +6,23 @@ use super::{
 };
 use crate::{
     grip::{Direction, Grip, Move, Point},
-    picture::{Paint, Part},
+    picture::Part,
     target::Target,
     text::span,
-    timeline::{Card, Lane, Look, Overlay, Protocol, Role, Value, editor::Ruler},
+    timeline::{Lane, Overlay, Protocol, Role, State, editor::Ruler, state::MOST_VALUES, timing::Holding},
     view::Choice,
 };
 use quorate_model::{
     protocol::consensus::{self, Algorithm, Entry, Payload},
     scenario::{Edit, Scenario, key},
     trace::{ActorAt, MessageAt, Moment, OpAt},
-    util::NodeId,
+    util::{NodeId, OrderBy},
 };
 
 impl Protocol for Story {
-    fn card(&self, _: &Lane<'_>, moment: &Moment, node: ActorAt) -> Card {
+    fn state(&self, _: &Lane<'_>, moment: &Moment, node: ActorAt) -> State {
         let (id, at_ns) = (server(self.trace(), node).unwrap_or(0), moment.at_ns());
-        let (state, standing) = (self.run().state(id, at_ns), logs::standing(self, id, at_ns));
+        let state = self.run().state(id, at_ns);
         let role = match state.role {
             None => Role::Down,
             _ if self.is_paused(id, at_ns) => Role::Paused,
@@ -31,34 +31,31 @@ impl Protocol for Story {
             Some(consensus::Role::Follower) if !self.membership(id, at_ns).all().has(id) => Role::Outside,
             Some(consensus::Role::Follower) => Role::Follower,
         };
-        let value = |entry: &Entry| {
-            let label = logs::contents(self, state, entry);
-            let short = match entry.payload {
-                Payload::Command(command) => self
-                    .trace()
-                    .operation(command.op)
-                    .value
-                    .map_or("·", |value| self.trace().texts.get(value)),
-                Payload::Empty | Payload::Omitted | Payload::Gap => "–",
-                Payload::Membership(_) => "±",
-            };
-            let look = if entry.position.index <= state.commit_index { Look::Solid } else { Look::Pending };
-            Value { label, short: short.into(), paint: logs::hue(entry.position.term), look }
-        };
-        let last = state.log.entries.iter().skip(state.log.entries.len().saturating_sub(3));
-        Card {
-            role,
-            note: standing
-                .map_or_else(|| format!("{} {}", self.run().algorithm.term(), state.term), String::from),
-            values: last.map(value).collect(),
-        }
+        let last = state.log.entries.iter().skip(state.log.entries.len().saturating_sub(MOST_VALUES));
+        State { role, values: last.map(|entry| logs::contents(self, state, entry)).collect() }
     }
 
-    fn hue(&self, _: &Lane<'_>, op: OpAt) -> Paint {
-        self.writes
-            .iter()
-            .rfind(|write| write.op == op)
-            .map_or(Paint::Well, |write| logs::hue(write.position.term))
+    fn holdings(&self, write: OpAt) -> Option<Vec<Holding>> {
+        let tries: Vec<_> = self.writes.iter().filter(|one| one.op == write).collect();
+        let is_it = |entry: &Entry| matches!(entry.payload, Payload::Command(command) if command.op == write);
+        let mut all = Vec::new();
+        for id in self.run().servers().iter() {
+            for (at_ns, state) in self.run().history(id) {
+                let has = tries.iter().any(|one| {
+                    let is_in_snapshot =
+                        one.committed_ns.is_some() && one.position.index <= state.log.snapshot.last.index;
+                    is_in_snapshot || state.log.entry(one.position.index).is_some_and(is_it)
+                });
+                Holding::note(
+                    &mut all,
+                    self.run().actor(id),
+                    *at_ns,
+                    (has && state.role.is_some()).then_some(true),
+                );
+            }
+        }
+        all.order_by_key(|holding| holding.from_ns);
+        Some(all)
     }
 
     fn shows(&self, message: MessageAt) -> bool {
@@ -69,23 +66,19 @@ impl Protocol for Story {
         &self.overlay
     }
 
-    fn names_leaders(&self) -> bool {
-        true
-    }
-
     fn choices(&self, _: &Scenario, _: &Lane<'_>, node: ActorAt, at_ns: u64) -> Vec<Choice> {
         server(self.trace(), node).map_or_else(Vec::new, |id| choices::of_server(self, id, at_ns))
     }
 
     fn knob(&self, index: usize, ruler: Ruler) -> Option<Target> {
         let knob = self.overlay.knobs.get(index)?;
-        if knob.is_on_stripe {
+        if knob.is_on_timer {
             let timeout_ns @ [least_ns, most_ns] = self.rules().timeout_ns;
             let fact = format!("Each node waits between {} and {}.", span(least_ns), span(most_ns));
             let grip = TimerGrip { ruler, end_ns: knob.at_ns, timeout_ns };
             return Some(
                 Target::new(knob.label.clone(), fact, Vec::new())
-                    .with_grip(grip, &[("↑ Shorter", Direction::Up), ("↓ Longer", Direction::Down)]),
+                    .with_grip(grip, &[("← Shorter", Direction::Left), ("→ Longer", Direction::Right)]),
             );
         }
         let grip = FirstGrip { node: self.node(server(self.trace(), knob.actor)?), ruler };
@@ -129,7 +122,7 @@ impl Grip for FirstGrip {
     fn step(&self, direction: Direction, _: u32) -> Option<Move> {
         self.ruler
             .stepped_node(self.node, direction)
-            .filter(|_| !direction.is_vertical())
+            .filter(|_| direction.is_vertical())
             .map(|node| self.to(node))
     }
 }
@@ -145,7 +138,7 @@ impl TimerGrip {
     fn to(&self, at_ns: u64) -> Move {
         const MS: u64 = 1_000_000;
         let [least_ns, most_ns] = self.timeout_ns;
-        let step_ns = self.ruler.stepped_ns(self.end_ns, Direction::Down, 1) - self.end_ns;
+        let step_ns = self.ruler.stepped_ns(self.end_ns, Direction::Right, 1) - self.end_ns;
         let longest_ns =
             (((most_ns + at_ns).saturating_sub(self.end_ns) + step_ns / 2) / step_ns * step_ns).max(MS);
         let shortest_ns = if least_ns == most_ns { longest_ns } else { least_ns.min(longest_ns) };
@@ -163,7 +156,7 @@ impl Grip for TimerGrip {
     }
 
     fn step(&self, direction: Direction, steps: u32) -> Option<Move> {
-        direction.is_vertical().then(|| self.to(self.ruler.stepped_ns(self.end_ns, direction, steps)))
+        (!direction.is_vertical()).then(|| self.to(self.ruler.stepped_ns(self.end_ns, direction, steps)))
     }
 
     fn hint(&self) -> &'static str {

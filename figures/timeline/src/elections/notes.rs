@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     text::duration,
-    timeline::{Knob, Note, Overlay, Stripe, Symbol, Tone},
+    timeline::{Knob, Note, Overlay, Symbol, Timer, Tone},
 };
 use quorate_model::{
     protocol::consensus::{Algorithm, Campaign, Refusal, ServerId, Servers},
@@ -18,17 +18,13 @@ use quorate_model::{
 pub(super) fn overlay(story: &Story) -> Overlay {
     let timeouts = ballots::timeouts(story);
     let actor = |id| story.run().actor(id);
-    let stripes = timeouts.iter().map(|one| Stripe {
-        actor: actor(one.server),
-        from_ns: one.from_ns,
-        to_ns: one.to_ns,
-        paint: None,
-    });
+    let timers =
+        timeouts.iter().map(|one| Timer { actor: actor(one.server), from_ns: one.from_ns, to_ns: one.to_ns });
     let first = story.winners().next().and_then(|one| {
         Some(Knob {
             actor: actor(one.server),
             at_ns: one.won_ns?,
-            is_on_stripe: false,
+            is_on_timer: false,
             label: format!("{} leads first", story.name(one.server)),
         })
     });
@@ -36,7 +32,7 @@ pub(super) fn overlay(story: &Story) -> Overlay {
     let ends = run_out().filter(|_| story.run().algorithm == Algorithm::Raft).map(|one| {
         let label =
             format!("{}’s timeout of {}", story.name(one.server), duration::nearest_ms(one.length_ns));
-        Knob { actor: actor(one.server), at_ns: one.to_ns, is_on_stripe: true, label }
+        Knob { actor: actor(one.server), at_ns: one.to_ns, is_on_timer: true, label }
     });
     let lengths = run_out().map(|one| {
         Note::new(
@@ -55,7 +51,7 @@ pub(super) fn overlay(story: &Story) -> Overlay {
         lengths.collect(),
     ]
     .concat();
-    Overlay { notes, stripes: stripes.collect(), knobs: first.into_iter().chain(ends).collect() }
+    Overlay { notes, timers: timers.collect(), knobs: first.into_iter().chain(ends).collect() }
 }
 
 /// Commits, writes that were never committed, and stale reads.
@@ -80,8 +76,7 @@ fn requests(story: &Story) -> Vec<Note> {
             let (copies, voters) =
                 (story.holders(write).len(), story.membership(write.server, write.at_ns).all_voters().len());
             let how = if story.was_overwritten_on_a_majority(write) { "later" } else { "only" };
-            let words =
-                [&format!("{how} on {copies} of {voters},\nnot committed"), "not\ncommitted", "stuck"];
+            let words = [&format!("{how} on {copies} of {voters}, not committed"), "not committed", "stuck"];
             notes.push(Note::new(story.run().actor(write.server), write.at_ns, Tone::Bad, &words));
         }
     }
@@ -118,11 +113,11 @@ fn candidacies(story: &Story) -> Vec<Note> {
             return note(&[]).with(Symbol::PreCandidate);
         }
         let members = story.membership(one.server, one.at_ns);
-        let late = if members.is_majority(one.votes) { ",\nnot in time" } else { "" };
+        let late = if members.is_majority(one.votes) { ", not in time" } else { "" };
         let short = format!("{} of {}{late}", one.votes.len(), members.all_voters().len());
         let (long, reason) = (
             format!("{} {}: {short}", story.run().algorithm.term(), one.term),
-            refusal(story, one).map(|reason| format!("\n{reason}")),
+            refusal(story, one).map(|reason| format!(" {reason}")),
         );
         let with_reason =
             reason.iter().flat_map(|reason| [format!("{long}{reason}"), format!("{short}{reason}")]);
@@ -134,7 +129,7 @@ fn candidacies(story: &Story) -> Vec<Note> {
     first.iter().chain(&rest[rest.len().saturating_sub(8)..]).map(note).collect()
 }
 
-/// Says in two short lines who refused to vote for a candidate, and why. `None` if they had merely voted for someone else.
+/// Says who refused to vote for a candidate, and why. `None` if they had merely voted for someone else.
 fn refusal(story: &Story, candidacy: &Candidacy) -> Option<String> {
     let reasons =
         [(Refusal::LogBehind, "a newer log", "newer logs"), (Refusal::HasLeader, "a leader", "a leader")];
@@ -145,9 +140,9 @@ fn refusal(story: &Story, candidacy: &Candidacy) -> Option<String> {
         let voters: Servers = refusals.map(|(_, voter, _)| *voter).collect();
         match voters.iter().map(|voter| story.name(voter)).collect::<Vec<_>>().as_slice() {
             [] => None,
-            [one] => Some(format!("{one} has\n{of_one}")),
-            [one, other] => Some(format!("{one}, {other} have\n{of_several}")),
-            many => Some(format!("{} have\n{of_several}", many.len())),
+            [one] => Some(format!("{one} has {of_one}")),
+            [one, other] => Some(format!("{one}, {other} have {of_several}")),
+            many => Some(format!("{} have {of_several}", many.len())),
         }
     })
 }
@@ -163,7 +158,7 @@ fn leases(story: &Story) -> Vec<Note> {
                 let has_ended = (*from_ns..states.get(at + 1).map_or(story.end_ns(), |(to_ns, _)| *to_ns))
                     .contains(&end_ns);
                 has_ended.then(|| {
-                    Note::new(story.run().actor(id), end_ns, Tone::Strong, &["lease ends", "lease\nends"])
+                    Note::new(story.run().actor(id), end_ns, Tone::Strong, &["lease ends"])
                         .with(Symbol::LeaseEnd)
                 })
             },

@@ -42,16 +42,14 @@ pub static SEQUENCE: SequenceView = SequenceView {
     view: &VIEW,
     aside: all_logs,
     key: &[
-        "A card holds the end of a node’s log. An entry has the colour of the leader’s term that it came from (a ballot in Paxos, an epoch in Zab), and is dashed until the node knows that it is committed.",
-        "A hollow bar is an election timeout. A triangle asks for votes, and a dashed one only asks if it could win. A check mark on a node is a commit.",
-        "Heartbeats and confirmations are dots in the cluster, and have no arrows.",
+        "A thin yellow line is an election timeout. A hollow crown asks for votes, and a dashed one only asks if it could win. A check mark on a node is a commit.",
     ],
 };
 
 /// The diagram, with the whole logs below it.
 fn picture(results: &Results, width: f64) -> Option<Element> {
     let is_alone = results.get::<Playback>()?.mode_count() == 1;
-    SequenceView::picture(&ENTRY, results, (width, 420.0), is_alone.then_some(all_logs))
+    SequenceView::picture(&ENTRY, results, width, is_alone.then_some(all_logs))
 }
 
 fn all_logs(results: &Results, width: f64) -> Option<Board> {

@@ -133,7 +133,12 @@ fn tiles(run: &RuleRun, merge: &Merge) -> Vec<(String, Paint)> {
 
 /// Fills an area with the hue of a value's writer. A merged value is neutral, with its writers' hues along the bottom.
 fn fill(board: &mut Board, run: &RuleRun, merge: &Merge, area @ [x, y, width, height]: Area) -> Ink {
-    let paint = super::lane::paint(run, merge);
+    let paint = match merge.kept[..] {
+        [only] if merge.value.is_some() && merge.value == run.trace().versions.get(only).value => {
+            run.hue(only)
+        }
+        _ => Paint::Well,
+    };
     board.plate(area, paint);
     if merge.kept.len() > 1 {
         let (each, foot) = (width / merge.kept.len() as f64, height.min(5.0));

@@ -14,7 +14,7 @@ use quorate_model::{
     results::{Played, Runner, engine},
     scenario::{Edit, Pane, Scenario, Verb, key},
     storage::conflict::Conflict,
-    trace::{ActorAt, Arrival, EventKind, TextAt, VersionAt},
+    trace::{ActorAt, Arrival, TextAt, VersionAt},
     util::OrderBy,
 };
 use std::{cell::OnceCell, ops::Deref, rc::Rc};
@@ -142,19 +142,6 @@ impl RuleRun {
     pub(super) fn avoids_the_lost_message(&self) -> bool {
         self.scenario.experiment().script_lines().iter().any(|line| matches!(line.verb, Verb::Lose(..)))
             && !self.trace().messages.iter().any(|message| matches!(message.arrival, Arrival::Lost(..)))
-    }
-
-    /// The periods in which a node was down. A period that outlasts the run ends at `u64::MAX`.
-    pub(super) fn outages(&self, node: ActorAt) -> Vec<(u64, u64)> {
-        let mut periods: Vec<(u64, u64)> = Vec::new();
-        for event in self.trace().events.iter().filter(|event| event.actor == node) {
-            match (event.what, periods.last_mut().filter(|(_, to_ns)| *to_ns == u64::MAX)) {
-                (EventKind::Killed | EventKind::Crashed, None) => periods.push((event.at_ns, u64::MAX)),
-                (EventKind::Restarted, Some((_, to_ns))) => *to_ns = event.at_ns,
-                _ => {}
-            }
-        }
-        periods
     }
 
     /// The versions that a node keeps side by side, in the order of their values. `None` unless it has several.

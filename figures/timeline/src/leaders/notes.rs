@@ -1,6 +1,6 @@
 //! The labels that only several leaders have: timestamps, conflicts, and what became of each write.
 
-use super::{RuleRun, lane, text};
+use super::{RuleRun, text};
 use crate::{
     text::capital,
     timeline::{Note, Overlay, Tone},
@@ -31,13 +31,7 @@ pub(super) fn overlay(run: &RuleRun) -> Overlay {
         .filter(|merge| trace.versions.get(merge.version).dot.0 == merge.node)
         .filter_map(|merge| {
             let stamp = text::timestamp(run, merge.version)?;
-            let brief = stamp.replacen(' ', "\n", 1).replace(", by a ", ",\n").replace(", ", ",\n");
-            Some(Note::new(
-                merge.node,
-                merge.at_ns,
-                Tone::Plain,
-                &[&stamp, &stamp.replace(", ", ",\n"), &brief],
-            ))
+            Some(Note::new(merge.node, merge.at_ns, Tone::Plain, &[&stamp]))
         });
     let retries = trace.operations.iter().zip(0..).filter(|(op, _)| op.retries > 0).filter_map(|(op, at)| {
         let retry =
@@ -46,7 +40,7 @@ pub(super) fn overlay(run: &RuleRun) -> Overlay {
             op.client,
             retry.sent_ns,
             Tone::Strong,
-            &[&format!("{} tries again", trace.name(op.client)), "tries\nagain"],
+            &[&format!("{} tries again", trace.name(op.client)), "tries again"],
         ))
     });
     let notes = merges
@@ -55,7 +49,7 @@ pub(super) fn overlay(run: &RuleRun) -> Overlay {
         .chain(refusals)
         .chain(retries)
         .chain(stamps);
-    Overlay { notes: notes.collect(), stripes: lane::stripes(run), knobs: Vec::new() }
+    Overlay { notes: notes.collect(), ..Overlay::default() }
 }
 
 /// `None` if the new value simply replaced the old one.
@@ -63,19 +57,19 @@ fn of_merge(run: &RuleRun, merge: &Merge) -> Option<Note> {
     let note = |tone, wordings: &[&str]| Some(Note::new(merge.node, merge.at_ns, tone, wordings));
     match merge.discarded.first() {
         Some(_) if run.rule() == Conflict::Union => {
-            note(Tone::Bad, &["the union undoes\na removal", "undone"])
+            note(Tone::Bad, &["the union undoes a removal", "undone"])
         }
         Some(&lost) => {
             let (write, fate) =
                 (run.write(lost), if lost == merge.version { "is dropped" } else { "is overwritten" });
-            note(Tone::Bad, &[&format!("{write} {fate}"), &format!("{write}\n{fate}"), "lost"])
+            note(Tone::Bad, &[&format!("{write} {fate}"), &format!("{write} {fate}"), "lost"])
         }
         None if merge.rivals.is_empty() => None,
         None => match run.rule() {
-            Conflict::None => note(Tone::Bad, &["overlooks\na conflict", "conflict"]),
-            Conflict::CrdtCounter => note(Tone::Strong, &["adds the\nother count", "adds"]),
-            Conflict::Siblings => note(Tone::Strong, &["conflict:\nkeeps both", "conflict"]),
-            _ => note(Tone::Strong, &["conflict:\nmerges both", "conflict"]),
+            Conflict::None => note(Tone::Bad, &["overlooks a conflict", "conflict"]),
+            Conflict::CrdtCounter => note(Tone::Strong, &["adds the other count", "adds"]),
+            Conflict::Siblings => note(Tone::Strong, &["conflict: keeps both", "conflict"]),
+            _ => note(Tone::Strong, &["conflict: merges both", "conflict"]),
         },
     }
 }

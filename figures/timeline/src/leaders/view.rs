@@ -60,14 +60,12 @@ pub static VIEW: View = View {
 pub static SEQUENCE: SequenceView = SequenceView {
     view: &VIEW,
     aside: other_rules,
-    key: &[
-        "A stripe next to a node is the value that it has, in the colour of the data centre that wrote it. A grey one is merged from several writes.",
-    ],
+    key: &["Two writes that conflict have two colours. A node that keeps both shares its row between them."],
 };
 
 /// The diagram, and optionally the cards of the other rules below it.
 pub fn picture(results: &Results, width: f64, has_cards: bool) -> Option<Element> {
-    SequenceView::picture(&ENTRY, results, (width, 360.0), has_cards.then_some(other_rules))
+    SequenceView::picture(&ENTRY, results, width, has_cards.then_some(other_rules))
 }
 
 fn other_rules(results: &Results, width: f64) -> Option<Board> {

@@ -1,14 +1,15 @@
-use super::{Axis, Protocol};
+use super::{Protocol, timing::Held};
 use crate::{challenge::Budget, story::evidence::Evidence};
 use quorate_model::{
     consistency::{Guarantee, Untested, Verdict},
     metrics::Spans,
+    protocol::leader_follower::Waits,
     scenario::{Alternative, ScriptLine},
-    trace::{EventKind, Trace},
+    trace::{OpAt, Trace},
 };
 use std::borrow::Cow;
 
-/// The run of one mode, drawn as a column of the sequence diagram.
+/// The run of one mode, drawn as a band of the timing diagram.
 #[derive(Clone)]
 pub struct Lane<'a> {
     /// For example "Asynchronous".
@@ -18,13 +19,18 @@ pub struct Lane<'a> {
     pub trace: &'a Trace,
     /// The intervals derived from `trace`, such as when each node was leader.
     pub spans: &'a Spans,
-    /// The lines to draw as pills, with nodes in place of roles. Without them, events get plain labels.
+    /// The lines of the script, with nodes in place of roles. Without them, events get plain labels.
     pub script: Cow<'a, [ScriptLine]>,
     pub protocol: &'a dyn Protocol,
     /// May be empty. They know more than the trace if the run has an older behaviour.
     pub verdicts: &'a [Verdict],
     /// How this lane differs, if it is the second run of a "What if".
     pub alternative: Option<&'a Alternative>,
+    /// Whom a leader waits for before its "ok". `None` unless the setup has one leader, without elections.
+    pub waits: Option<Waits>,
+    /// The requests that the headline is about, the main one first.
+    pub followed: Vec<OpAt>,
+    pub stale_reads: Vec<OpAt>,
 }
 
 impl<'a> Lane<'a> {
@@ -39,6 +45,9 @@ impl<'a> Lane<'a> {
             protocol: &super::protocol::Plain,
             verdicts: &[],
             alternative: None,
+            waits: None,
+            followed: Vec::new(),
+            stale_reads: Vec::new(),
         }
     }
 
@@ -53,40 +62,13 @@ impl<'a> Lane<'a> {
     }
 }
 
-/// True if setups differ in whether a crash loses a write. Disks only matter for that when the power fails.
-pub fn compares_losses(lanes: &[Lane<'_>]) -> bool {
-    let loses = |lane: &Lane<'_>| lane.spans.exposed.all().iter().any(|span| span.value.lost_ns.is_some());
-    let needs_disks =
-        |lane: &Lane<'_>| lane.trace.events.iter().any(|event| event.what == EventKind::Crashed);
-    lanes.iter().any(loses) && !lanes.iter().all(loses) && !lanes.iter().any(needs_disks)
-}
-
 /// The time window that is shown.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct View {
     pub from_ns: u64,
     pub to_ns: u64,
-    pub height: Height,
-}
-
-/// A height in pixels.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Height {
-    /// The length of the time axis. The cluster comes on top of it.
-    Axis(f64),
-    /// The height of the whole picture.
-    Whole(f64),
-}
-
-/// The heading of a lane.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Heading {
-    None,
-    /// The title, the verdict and one number.
-    Short,
-    /// The title, its explanation and all statistics.
-    #[default]
-    Full,
+    /// The height in pixels that the picture should fill. It is taller if its rows need more. `None` gives them their usual distance.
+    pub height: Option<f64>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -94,29 +76,25 @@ pub enum Heading {
 pub struct Options {
     /// The current time in nanoseconds. Nothing after it is drawn. `None` is the end of the view.
     pub now_ns: Option<u64>,
-    /// The time of the event that the headline is about. It is marked, and never folded away.
+    /// The time of the event that the headline is about. It is never folded away.
     pub about_ns: Option<u64>,
-    /// Gives every step the same height.
+    /// Gives every step the same width.
     pub is_flat: bool,
-    /// Shows heartbeats and the monitor.
+    /// Shows all nodes and all messages, with heartbeats, votes and the monitor.
     pub has_upkeep: bool,
-    /// Omits the epoch from labels such as "n2 leads".
-    pub hides_epochs: bool,
-    /// Leaves out the marks that the loss of a write doesn't need: disks, risks that passed, and the catch-up after a failover.
-    pub is_spare: bool,
+    /// Gives every node a row of its own.
+    pub is_unfolded: bool,
     /// Adds a legend below the diagram.
     pub has_legend: bool,
-    pub heading: Heading,
-    /// Outlines what readers can drag, and adds buttons.
+    pub has_titles: bool,
+    /// Adds handles and buttons.
     pub is_editable: bool,
     /// The faults of a challenge's player. Only they can be dragged, and their time is shaded and never folded.
     pub budget: Option<Budget>,
     /// Makes the axis a slider.
     pub has_slider: bool,
-    /// The number of the first lane, for a diagram that shows one mode of several.
-    pub first_lane: u8,
-    /// An axis to use again, so that the picture holds still during a drag.
-    pub axis: Option<Axis>,
+    /// The measures to use again, so that the picture holds still during a drag.
+    pub held: Option<Held>,
 }
 
 impl Options {

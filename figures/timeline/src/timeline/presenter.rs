@@ -32,7 +32,7 @@ pub trait Shown: Any {
 
     fn spans(&self) -> &Spans;
 
-    /// The family's additions to the diagram to scale.
+    /// The family's additions to the timing diagram.
     fn protocol(&self) -> &dyn Protocol;
 
     /// The instants at which the player stops, and the marks below its slider. Neither is sorted.

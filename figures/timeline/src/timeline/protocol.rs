@@ -1,30 +1,30 @@
-//! A protocol's additions to the sequence diagram. Everything that a trace records is drawn without it. Raft's terms and the
+//! A protocol's additions to the timing diagram. Everything that a trace records is drawn without it. Raft's terms and the
 //! conflicts of several leaders are not in a trace, so their views implement [`Protocol`].
 
 use super::{
     Lane,
-    cluster::{self, Card},
     editor::Ruler,
     player::member_choices,
+    state::{self, State},
+    timing::Holding,
 };
-use crate::{picture::Paint, target::Target, view::Choice};
+use crate::{target::Target, view::Choice};
 use quorate_model::{
     scenario::Scenario,
     trace::{Actor, ActorAt, MessageAt, Moment, OpAt},
 };
 
 pub trait Protocol {
-    /// The card of a node at an instant.
-    fn card(&self, lane: &Lane<'_>, moment: &Moment, node: ActorAt) -> Card {
-        cluster::of_trace(lane, moment, node)
+    fn state(&self, lane: &Lane<'_>, moment: &Moment, node: ActorAt) -> State {
+        state::of_trace(lane, moment, node)
     }
 
-    /// The colour of a write, wherever it appears.
-    fn hue(&self, lane: &Lane<'_>, op: OpAt) -> Paint {
-        Paint::of_write(lane.trace, op)
+    /// When each node has a write. `None` if the trace says it.
+    fn holdings(&self, _write: OpAt) -> Option<Vec<Holding>> {
+        None
     }
 
-    /// False for messages that only clutter the diagram. They still travel in the cluster, as dots.
+    /// False for messages that only "All messages" shows.
     fn shows(&self, _message: MessageAt) -> bool {
         true
     }
@@ -36,11 +36,6 @@ pub trait Protocol {
     /// The number of an actor's data centre, if each has a leader and clients of its own.
     fn home(&self, _actor: ActorAt) -> Option<usize> {
         None
-    }
-
-    /// True if the overlay labels leaders itself.
-    fn names_leaders(&self) -> bool {
-        false
     }
 
     /// The choices in a node's menu besides requests, crashes and cuts.
@@ -72,19 +67,19 @@ impl Protocol for Plain {}
 pub struct Overlay {
     /// The most important come first, because they get the best places.
     pub notes: Vec<Note>,
-    pub stripes: Vec<Stripe>,
+    pub timers: Vec<Timer>,
     pub knobs: Vec<Knob>,
 }
 
-pub static NO_OVERLAY: Overlay = Overlay { notes: Vec::new(), stripes: Vec::new(), knobs: Vec::new() };
+pub static NO_OVERLAY: Overlay = Overlay { notes: Vec::new(), timers: Vec::new(), knobs: Vec::new() };
 
-/// A symbol or a label on a lifeline.
+/// A symbol or a label in a row.
 #[derive(Clone, Debug)]
 pub struct Note {
     pub actor: ActorAt,
     pub at_ns: u64,
     pub symbol: Option<Symbol>,
-    /// Alternative texts, the best first. Each may have several lines.
+    /// Alternative texts, the best first.
     pub wordings: Vec<String>,
     pub tone: Tone,
 }
@@ -98,6 +93,11 @@ impl Note {
             wordings: wordings.iter().map(|text| (*text).into()).collect(),
             tone,
         }
+    }
+
+    /// True if its node should keep a row for it.
+    pub(super) const fn is_vital(&self) -> bool {
+        self.symbol.is_some() || matches!(self.tone, Tone::Bad | Tone::Strong)
     }
 
     #[must_use]
@@ -123,14 +123,12 @@ pub enum Tone {
     Soft,
 }
 
-/// A thin bar to the right of a lifeline.
+/// A timeout that runs, as a thin line below a row.
 #[derive(Clone, Copy, Debug)]
-pub struct Stripe {
+pub struct Timer {
     pub actor: ActorAt,
     pub from_ns: u64,
     pub to_ns: u64,
-    /// The colour of the value that the node has. `None` is a timer, and hollow.
-    pub paint: Option<Paint>,
 }
 
 /// A place that readers can drag.
@@ -138,7 +136,7 @@ pub struct Stripe {
 pub struct Knob {
     pub actor: ActorAt,
     pub at_ns: u64,
-    /// True at the end of a stripe, false around a mark on the lifeline.
-    pub is_on_stripe: bool,
+    /// True at the end of a timer, false around a disc.
+    pub is_on_timer: bool,
     pub label: String,
 }

@@ -65,7 +65,11 @@ pub(super) fn sentence(scenario: &Scenario) -> Vec<BarItem> {
     if scenario.experiment().traits().has_leader {
         let reads = Setting::find(key::READS).map(|(setting, _)| setting.control());
         let reads = if let Some(Control::List(choices)) = reads { choices } else { &[] };
-        items.extend([words(" that says "), words("“ok” "), rule(scenario, ("Confirm a write", "ack"), &CONFIRMS)]);
+        items.extend([
+            words(" that says "),
+            words("“ok” "),
+            rule(scenario, ("Confirm a write", "ack"), &CONFIRMS),
+        ]);
         let is_usual = values(scenario, "reads").iter().all(|value| value == "leader");
         items.extend([
             if is_usual { BarItem::More } else { words(", reads from ") },

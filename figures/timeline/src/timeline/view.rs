@@ -145,7 +145,7 @@ fn lag_figure(results: &Results, width: f64) -> Option<Section> {
 }
 
 fn picture(results: &Results, width: f64) -> Option<Element> {
-    SequenceView::picture(&ENTRY, results, (width, if width < 700.0 { 340.0 } else { 440.0 }), None)
+    SequenceView::picture(&ENTRY, results, width, None)
 }
 
 /// Describes the real system that each mode models. If the reader chose none, lists systems whose behaviour matches the mode's

@@ -11,6 +11,7 @@ pub mod reasons;
 mod rows;
 pub mod stage;
 mod stills;
+pub mod timing;
 
 pub use draw::text;
 

@@ -1,8 +1,9 @@
-//! Draws the sequence diagram in layers. The run is drawn once, and only the clock and the cluster change while it plays.
+//! Draws the timing diagram in layers. The run is drawn once, and only the clock and the verdicts change while it plays.
 
 use crate::{
+    browser::Slice,
     components::Layer,
-    views::{causes::use_known, player::Pace},
+    views::{causes::use_known, player::Pace, section::unscaled},
 };
 use quorate_figures::{
     Shared,
@@ -11,13 +12,15 @@ use quorate_figures::{
     picture::{Element, FONT, Part, Room, px, view_box},
     target::Target,
     timeline::{
-        self, Axis, DiagramLayout, Heading, Height, Lane, Options, SequenceView,
+        self, DiagramLayout, Lane, Options, SequenceView,
         editor::{Drawn, Editor},
+        timing::{self, CrashTrials, Held, Marks},
     },
     view::Results,
 };
 use quorate_model::trace::OpAt;
-use yew::prelude::*;
+use std::{cell::Cell, rc::Rc};
+use yew::{platform::spawn_local, prelude::*};
 
 /// Finds what a part offers.
 pub(super) type Targets = Callback<(Part, Option<Point>), Option<Target>>;
@@ -25,12 +28,13 @@ pub(super) type Targets = Callback<(Part, Option<Point>), Option<Target>>;
 /// How the reader wants to see the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::views) struct Sight {
-    /// The lane to show if there is room for only one.
+    /// The setup whose story is shown.
     pub(super) lane: Option<usize>,
     /// The stretch of time that is opened, in nanoseconds. `None` is the whole run.
     pub(super) window: Option<(u64, u64)>,
     pub(super) is_flat: bool,
-    pub(super) has_upkeep: bool,
+    /// Gives the nodes of a pile their own rows.
+    pub(super) is_unfolded: bool,
     /// Shows the rows that a story would leave out.
     pub(super) has_all_rows: bool,
 }
@@ -39,7 +43,7 @@ pub(in crate::views) struct Sight {
 #[derive(Clone)]
 pub(in crate::views) struct Scene {
     results: Results,
-    only: Option<usize>,
+    room: Room,
     pub(super) layout: Shared<DiagramLayout>,
 }
 
@@ -51,67 +55,74 @@ impl PartialEq for Scene {
 
 /// The height of the tabs that choose a lane. It must match `.pages` in `figure.css`.
 pub(super) const TABS: f64 = 48.0;
-/// A lower picture is drawn at this height, and scaled down.
-const MIN_HEIGHT: f64 = 250.0;
+/// On a phone the page grows with the picture, which aims for this height.
+const PHONE: (f64, f64) = (520.0, 420.0);
 
-/// Lays out a run, unless it is told as a story. While a mark is held, the axis stays as it was.
+/// What the page or a widget wants of the diagram.
+#[derive(Clone, PartialEq)]
+pub(super) struct Wishes {
+    /// The instant of the headline's event.
+    pub(super) about_ns: Option<u64>,
+    pub(super) is_editable: bool,
+    pub(super) is_page: bool,
+    pub(super) has_all_messages: bool,
+    pub(super) budget: Option<Budget>,
+}
+
+/// Lays out a run, unless it is told as a story. While a mark is held, the axis and the rows stay as they were.
 #[hook]
 pub(super) fn use_scene(
     results: &Results,
-    shown: Option<(Room, Sight, Option<usize>)>,
-    marks: (Option<u64>, bool, bool, Option<Budget>),
+    shown: Option<(Room, Sight)>,
+    wishes: Wishes,
     is_held: bool,
 ) -> Option<Scene> {
-    let (about_ns, is_editable, has_slider, budget) = marks;
-    let last_axis = use_mut_ref(|| None::<Axis>);
-    let layout = use_memo((results.clone(), shown, is_editable, is_held), |(results, shown, ..)| {
-        let (room, sight, only) = shown.as_ref()?;
-        let (lanes, until_ns) = (lanes(results, *only), results.at_ns);
-        let held = last_axis.borrow().clone().filter(|_| is_held);
-        let allowed_ns = budget.as_ref().map_or(0, |budget| budget.to_ns);
-        let end_ns =
-            || held.as_ref().map_or_else(|| SequenceView::end_ns(results).max(allowed_ns), |axis| axis.to_ns);
-        let (from_ns, to_ns) = sight
-            .window
-            .filter(|(from_ns, _)| *from_ns < until_ns)
-            .map_or_else(|| (0, end_ns()), |(from_ns, to_ns)| (from_ns, to_ns.min(until_ns)));
-        let height = room.height.map(|height| (height - if only.is_some() { TABS } else { 0.0 }).max(40.0));
-        let scale = height.map_or(1.0, |height| (MIN_HEIGHT / height).max(1.0));
-        let is_spare = !sight.has_upkeep && timeline::compares_losses(&SequenceView::all_lanes(results));
-        let options = Options {
-            about_ns,
-            is_spare,
-            hides_epochs: is_spare,
-            is_flat: sight.is_flat,
-            has_upkeep: sight.has_upkeep,
-            heading: if lanes.len() > 1 { Heading::Short } else { Heading::None },
-            is_editable,
-            budget,
-            has_slider,
-            first_lane: only.unwrap_or(0) as u8,
-            axis: held,
-            ..Options::default()
-        };
-        let height = height.map_or(Height::Axis(290.0), |height| Height::Whole(height * scale));
-        let window = timeline::View { from_ns, to_ns, height };
-        Some(Shared::new(DiagramLayout::new(&lanes, window, options, room.width * scale)))
-    });
+    let is_growing = |room: &Room| wishes.is_page && room.width < PHONE.0;
+    let shown = shown
+        .map(|(room, sight)| (Room { height: room.height.filter(|_| !is_growing(&room)), ..room }, sight));
+    let last = use_mut_ref(|| None::<Shared<DiagramLayout>>);
+    let layout =
+        use_memo((results.clone(), shown, wishes.clone(), is_held), |(results, shown, wishes, _)| {
+            let (room, sight) = shown.as_ref()?;
+            let (lanes, until_ns) = (SequenceView::all_lanes(results), results.at_ns);
+            let held: Option<Held> = last.borrow().as_ref().filter(|_| is_held).map(|layout| layout.held());
+            let allowed_ns = wishes.budget.as_ref().map_or(0, |budget| budget.to_ns);
+            let end_ns = || {
+                held.as_ref()
+                    .map_or_else(|| SequenceView::end_ns(results).max(allowed_ns), |held| held.axis.to_ns)
+            };
+            let (from_ns, to_ns) = sight
+                .window
+                .filter(|(from_ns, _)| *from_ns < until_ns)
+                .map_or_else(|| (0, end_ns()), |(from_ns, to_ns)| (from_ns, to_ns.min(until_ns)));
+            let options = Options {
+                about_ns: wishes.about_ns,
+                is_flat: sight.is_flat,
+                has_upkeep: wishes.has_all_messages,
+                is_unfolded: sight.is_unfolded,
+                has_titles: lanes.len() > 1,
+                is_editable: wishes.is_editable,
+                budget: wishes.budget.clone(),
+                has_slider: wishes.is_page,
+                held,
+                ..Options::default()
+            };
+            let height = if is_growing(room) { Some(PHONE.1) } else { room.height };
+            Some(Shared::new(DiagramLayout::new(
+                &lanes,
+                timeline::View { from_ns, to_ns, height },
+                options,
+                room.width,
+            )))
+        });
     let layout = (*layout).clone()?;
-    last_axis.replace(Some(layout.axis.clone()));
-    Some(Scene { results: results.clone(), only: shown?.2, layout })
-}
-
-fn lanes(results: &Results, only: Option<usize>) -> Vec<Lane<'_>> {
-    let mut lanes = SequenceView::all_lanes(results);
-    if let Some(only) = only.filter(|only| *only < lanes.len()) {
-        lanes = vec![lanes.swap_remove(only)];
-    }
-    lanes
+    last.replace(Some(layout.clone()));
+    Some(Scene { results: results.clone(), room: shown?.0, layout })
 }
 
 impl Scene {
-    pub(super) fn lanes(&self) -> Vec<Lane<'_>> {
-        lanes(&self.results, self.only)
+    fn lanes(&self) -> Vec<Lane<'_>> {
+        SequenceView::all_lanes(&self.results)
     }
 
     /// Plays along the axis, so that a stretched moment takes longer than a folded minute.
@@ -119,7 +130,7 @@ impl Scene {
         let layout = self.layout.clone();
         Callback::from(move |(at_ns, share): (u64, f64)| {
             let axis = &layout.axis;
-            let to_ns = axis.at_ns(axis.position(at_ns) + share * axis.height).max(at_ns + 1);
+            let to_ns = axis.at_ns(axis.position(at_ns) + share * axis.length).max(at_ns + 1);
             if to_ns >= axis.to_ns { u64::MAX } else { to_ns }
         })
     }
@@ -127,18 +138,25 @@ impl Scene {
     pub(super) fn targets(&self, at_ns: u64) -> Targets {
         let scene = self.clone();
         Callback::from(move |(part, point)| {
-            let (scenario, picture) = (scene.results.run.scenario(), Drawn::ToScale(&scene.layout));
+            let (scenario, picture) = (scene.results.run.scenario(), Drawn::Timing(&scene.layout));
             Editor { scenario, lanes: &scene.lanes(), picture, at_ns, budget: scene.layout.budget() }
                 .target(part, point)
         })
     }
 
-    /// Opens a fold when it is pressed.
-    pub(super) fn on_fold(&self, open: &Callback<(u64, u64)>) -> Callback<Part, bool> {
-        let (layout, open) = (self.layout.clone(), open.clone());
+    /// Opens a fold or a pile when it is pressed.
+    pub(super) fn on_press(&self, sight: Sight, set_sight: &Callback<Sight>) -> Callback<Part, bool> {
+        let (layout, set_sight) = (self.layout.clone(), set_sight.clone());
         Callback::from(move |part| {
-            let fold = if let Part::Fold(at) = part { layout.axis.folds.get(at as usize) } else { None };
-            fold.inspect(|fold| open.emit((fold.from_ns, fold.to_ns))).is_some()
+            let opened = match part {
+                Part::Fold(at) => {
+                    let fold = layout.axis.folds.get(at as usize);
+                    fold.map(|fold| Sight { window: Some((fold.from_ns, fold.to_ns)), ..sight })
+                }
+                Part::Others(_) => Some(Sight { is_unfolded: true, ..sight }),
+                _ => None,
+            };
+            opened.inspect(|sight| set_sight.emit(*sight)).is_some()
         })
     }
 
@@ -146,17 +164,59 @@ impl Scene {
     fn operation(&self, part: Part) -> Option<(u8, OpAt)> {
         match part {
             Part::Operation(lane, op) => Some((lane, op)),
+            Part::Event(lane, line) => {
+                let story = *SequenceView::all_stories(&self.results).get(usize::from(lane))?;
+                Some((lane, story.request_of(line as usize)?))
+            }
             Part::Message(number, at) => {
-                let lanes = SequenceView::all_lanes(&self.results);
+                let lanes = self.lanes();
                 let lane = lanes.get(usize::from(number))?;
-                Some((number, timeline::carried(lane, lane.trace.messages.get(at.at())?)?))
+                Some((number, timing::carried(lane, lane.trace.messages.get(at.at())?)?))
             }
             _ => None,
         }
     }
 }
 
+/// Tries the crash at each time of its track, in slices. Empty until all are known.
+#[hook]
+fn use_tried_times(scene: &Scene, is_held: bool) -> Shared<Vec<(u64, bool)>> {
+    let current = use_memo((!is_held).then(|| scene.clone()), |scene| {
+        let scene = scene.as_ref()?;
+        CrashTrials::new(scene.results.run.scenario(), &scene.lanes(), &scene.layout)
+    });
+    let wanted = use_mut_ref(|| None::<CrashTrials>);
+    if !is_held {
+        wanted.replace((*current).clone());
+    }
+    let known = use_state(|| None::<(CrashTrials, Shared<Vec<(u64, bool)>>)>);
+    let (trials, run, set_known) = (wanted.borrow().clone(), scene.results.run.clone(), known.setter());
+    use_effect_with(trials.clone(), move |trials| {
+        let is_wanted = Rc::new(Cell::new(true));
+        if let Some(trials) = trials.clone() {
+            let is_wanted = Rc::clone(&is_wanted);
+            spawn_local(async move {
+                let (mut slice, mut tried) = (Slice::after_pause().await, Vec::new());
+                for at_ns in trials.times_ns.iter().copied().take_while(|_| is_wanted.get()) {
+                    tried.push((at_ns, trials.loses(&run, at_ns)));
+                    slice.pause_if_due().await;
+                }
+                if is_wanted.get() {
+                    set_known.set(Some((trials, Shared::new(tried))));
+                }
+            });
+        }
+        move || is_wanted.set(false)
+    });
+    let none = use_memo((), |()| Vec::new());
+    match &*known {
+        Some((answered, tried)) if Some(answered) == trials.as_ref() => tried.clone(),
+        _ => Shared(none),
+    }
+}
+
 #[derive(Properties, PartialEq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a choice of its own")]
 pub(super) struct DiagramProps {
     pub(super) scene: Scene,
     pub(super) at_ns: u64,
@@ -165,68 +225,55 @@ pub(super) struct DiagramProps {
     /// Shows the words "Drag it".
     pub(super) is_invited: bool,
     pub(super) is_held: bool,
+    /// Numbers the causes, as their list does.
+    pub(super) has_numbers: bool,
     pub(super) pointed: Option<Part>,
 }
 
 #[component]
 pub(super) fn Diagram(
-    DiagramProps { scene, at_ns, is_secret, is_invited, is_held, pointed }: &DiagramProps,
+    DiagramProps { scene, at_ns, is_secret, is_invited, is_held, has_numbers, pointed }: &DiagramProps,
 ) -> Html {
     type Draw = fn(&[Lane<'_>], &DiagramLayout) -> Element;
     let (lanes, layout) = (scene.lanes(), &*scene.layout);
-    let nothing: Draw = |_, _| Element::group();
     let run = use_memo(scene.clone(), |_| {
-        let editing = |draw: Draw| if layout.is_editable() { draw } else { nothing };
         // Nobody points at a message during a drag, and describing them all takes time.
-        let hits = if *is_held { nothing } else { editing(timeline::press_targets) };
-        let layers = [
-            timeline::background,
-            hits,
-            timeline::shapes,
-            timeline::annotations,
-            editing(timeline::knobs),
-            timeline::script,
-            editing(timeline::invitation),
-        ];
-        layers.map(|draw| Shared::new(draw(&lanes, layout)))
+        let editing = |draw: Draw| {
+            if layout.is_editable() && !*is_held { draw(&lanes, layout) } else { Element::group() }
+        };
+        let Marks { shapes, handles, room } = Marks::new(&lanes, layout);
+        let [hits, knobs, invitation] =
+            [timing::press_targets as Draw, timing::knobs, timing::invitation].map(editing);
+        ([timing::ground(&lanes, layout), hits, shapes, knobs, handles, invitation].map(Shared::new), room)
     });
     let now = use_memo((scene.clone(), *at_ns, *is_secret), |_| {
         let layers = [
-            timeline::clock_line(layout, *at_ns),
-            timeline::veil(layout, *at_ns, *is_secret),
-            timeline::clusters(&lanes, layout, *at_ns),
-            timeline::clock(layout, *at_ns),
+            timing::clock_line(layout, *at_ns),
+            timing::veil(layout, *at_ns, *is_secret),
+            timing::verdicts(&lanes, layout, *at_ns),
+            timing::clock(&lanes, layout, *at_ns),
         ];
         layers.map(Shared::new)
     });
-    let chosen = pointed.and_then(|part| scene.operation(part));
-    let highlight =
-        Shared(use_memo((scene.clone(), chosen), |_| timeline::highlight(&lanes, layout, chosen)));
-    let explanation = use_known();
-    let causes = Shared(use_memo((scene.clone(), explanation.filter(|_| !is_secret)), |(_, explanation)| {
-        timeline::causes(&lanes, layout, explanation.as_ref().map_or(&[], |it| &it.causes))
+    let tried = use_tried_times(scene, *is_held);
+    let track =
+        Shared(use_memo((scene.clone(), tried), |(_, tried)| timing::harmful_times(&lanes, layout, tried)));
+    let chosen = pointed.filter(|_| !is_held).and_then(|part| scene.operation(part));
+    let highlight = Shared(use_memo((scene.clone(), chosen), |_| timing::highlight(&lanes, layout, chosen)));
+    let (explanation, ([ground, hits, shapes, knobs, handles, invitation], room)) = (use_known(), &*run);
+    let explained = (scene.clone(), explanation.filter(|_| !is_secret), *has_numbers);
+    let causes = Shared(use_memo(explained, |(_, explanation, _)| {
+        timing::causes(&lanes, layout, room, explanation.as_ref().map_or(&[], |it| &it.causes), *has_numbers)
     }));
-    let ([background, hits, shapes, annotations, knobs, script, invitation], [line, veil, clusters, clock]) =
-        (&*run, &*now);
-    let layers = [
-        background,
-        clusters,
-        hits,
-        shapes,
-        &highlight,
-        line,
-        annotations,
-        knobs,
-        veil,
-        script,
-        &causes,
-        clock,
-    ];
+    let [line, veil, verdicts, clock] = &*now;
+    let layers =
+        [ground, hits, &track, line, &highlight, shapes, &causes, veil, verdicts, clock, knobs, handles];
     let (width, height) = layout.size;
-    html! {
-        <svg class="picture sequence" viewBox={view_box(layout.size)} width={px(width)} height={px(height)} role="group" aria-label={timeline::text::title(&lanes)} font-family={FONT}>
+    let picture = html! {
+        <svg class="picture sequence unscaled" viewBox={view_box(layout.size)} width={px(width)} height={px(height)} role="group" aria-label={timeline::text::title(&lanes)} font-family={FONT}>
             { for layers.into_iter().map(|layer| html! { <Layer layer={layer.clone()} /> }) }
             if *is_invited { <Layer layer={invitation.clone()} /> }
         </svg>
-    }
+    };
+    unscaled(picture, height, scene.room)
 }

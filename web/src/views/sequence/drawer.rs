@@ -17,7 +17,7 @@ use crate::{
 };
 use quorate_figures::{
     Shared,
-    timeline::{SequenceView, legend},
+    timeline::{SequenceView, timing::legend},
     view::Results,
 };
 use yew::prelude::*;
@@ -42,11 +42,11 @@ pub(in crate::views) struct Opened<'a> {
 const ADDING: &str = "Under “Edit”, the buttons with a “+” add an event at the time shown, or at the end, after the last request has ended. “Add” also offers another key, a new client and a node that joins.";
 
 const EDITING: [&str; 5] = [
-    "A card holds the last values of its node: dashed until they are saved, then solid. A client’s card holds the writes that got an “ok”.",
-    "You can drag everything with a blue outline: events in time or to another node, and arrowheads to change a link’s latency. Press it for a menu with the same edits.",
-    "Drag a card away to cut it off, or onto another card to put both on one side. Press a wire to cut only that link, and a lifeline to add an event at that time.",
+    "Time runs to the right. Only the requests of the headline have colour, and the others are thin and grey. A crown marks a leader, and a dashed red disc a crash.",
+    "Drag a crash, a request’s bar or any other event: sideways in time, or up and down to another node. Drag an arrowhead to change a link’s latency. Press any of them for a menu with the same edits.",
+    "Drag a name away to cut that node off, or onto another name to put both on one side. Press a node’s line to add an event at that time.",
     ADDING,
-    "The triangle on the axis points at what the headline is about. A grey band is time that is folded away: press it to open it.",
+    "The track of the crash is red where a crash loses a write in one of the setups. A dotted gap is time that is cut out: press the mark below it to open it. “All messages”, in the picture’s menu, adds heartbeats, votes and the monitor.",
 ];
 
 const STAGE: [&str; 7] = [
@@ -65,7 +65,7 @@ const STORY: [&str; 6] = [
     "An arrow is a message, and a cross is where one gets lost. It slants only if something else happens while it travels.",
     "Drag a row with a blue handle between two others, or move it with the arrow keys. Press a lifeline to add an event at that place.",
     ADDING,
-    "Press a request to follow it, and again for its menu. Press any other row to see its messages to scale.",
+    "Press a request to follow it, and again for its menu. Press any other row to see its timing.",
 ];
 
 pub(in crate::views) fn contents(opened: &Opened<'_>) -> (Html, Html) {
@@ -73,12 +73,12 @@ pub(in crate::views) fn contents(opened: &Opened<'_>) -> (Html, Html) {
 }
 
 fn key(&Opened { tab, sequence, props, scene, is_live, .. }: &Opened<'_>) -> Html {
-    let Some(scene) = scene.filter(|_| tab == Tab::Why) else {
+    if scene.is_none() || tab != Tab::Why {
         return section::key(props, if is_live { &STAGE } else { &STORY });
-    };
+    }
     html! {
         <>
-            <Layer layer={Shared::new(legend::list(&scene.lanes(), &scene.layout))} />
+            <Layer layer={Shared::new(legend::list())} />
             { section::key(props, &[sequence.key, &EDITING].concat()) }
         </>
     }
@@ -111,15 +111,14 @@ fn settings(&Opened { at_ns, playing, scene, sight, set_sight, .. }: &Opened<'_>
         button(name, "", label.into(), is_off, set_sight.reform(move |_| Sight { window, ..sight }))
     };
     html! {
-        <fieldset>
-            <legend>{ "Picture" }</legend>
-            { speed(playing) }
-            { check("even", "Even steps, not true time", sight.is_flat, &set_sight.reform(move |is_flat| Sight { is_flat, ..sight })) }
-            { check("upkeep", "Heartbeats and the monitor", sight.has_upkeep, &set_sight.reform(move |has_upkeep| Sight { has_upkeep, ..sight })) }
-            <div class="row">
-                { zoom("zoom-in", "Zoom in at the clock", length_ns < 1_000, Some((from_ns, from_ns + length_ns / 2))) }
-                { zoom("zoom-out", "Whole run", sight.window.is_none(), None) }
-            </div>
-        </fieldset>
-    }
+            <fieldset>
+                <legend>{ "Picture" }</legend>
+                { speed(playing) }
+                { check("even", "Even steps, not true time", sight.is_flat, &set_sight.reform(move |is_flat| Sight { is_flat, ..sight })) }
+    <div class="row">
+                    { zoom("zoom-in", "Zoom in at the clock", length_ns < 1_000, Some((from_ns, from_ns + length_ns / 2))) }
+                    { zoom("zoom-out", "Whole run", sight.window.is_none(), None) }
+                </div>
+            </fieldset>
+        }
 }

@@ -1,4 +1,4 @@
-//! Shows the views whose figure is the stage, a story or a sequence diagram: one leader, several leaders, no leader and Raft.
+//! Shows the views whose figure is the stage, a story or the timing diagram: one leader, several leaders, no leader and Raft.
 
 mod diagram;
 mod drawer;
@@ -25,11 +25,11 @@ use crate::{
     page::Tab,
     state::Action,
 };
-use diagram::{Diagram, Sight, use_scene};
+use diagram::{Diagram, Sight, Wishes, use_scene};
 use quorate_figures::{
     picture::Part,
     text::words_on_screen,
-    timeline::{DiagramLayout, Lane, SequenceView, editor::ADDITIONS, text},
+    timeline::{Lane, SequenceView, editor::ADDITIONS, text},
     view::Results,
 };
 use quorate_model::scenario::{Edit, key};
@@ -106,14 +106,6 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
     });
 
     let lanes = SequenceView::all_lanes(&results);
-    // The lane stays the same during a drag, even if the headline turns to another.
-    let first_choice = use_mut_ref(|| 0);
-    if hint.is_none() {
-        let alternative = lanes.iter().position(|lane| lane.alternative.is_some());
-        first_choice.replace(alternative.or(headline.about_mode).unwrap_or(0));
-    }
-    let only = sight.lane.filter(|lane| *lane < lanes.len()).unwrap_or(*first_choice.borrow());
-    let only = (!DiagramLayout::has_room_for(&lanes, room.width)).then_some(only);
     let budget = state.budget();
     let is_editable =
         props.has_controls() && !props.is_presenting() && (budget.is_some() || !scenario.is_challenge());
@@ -125,8 +117,9 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
     let is_story = !*is_to_scale.borrow();
     let told =
         use_told(&results, is_story.then_some((room, sight)), is_editable, budget.clone(), hint.is_some());
-    let marks = (headline.about_ns, is_editable, is_page, budget);
-    let scene = use_scene(&results, told.is_none().then_some((room, sight, only)), marks, hint.is_some());
+    let has_all_messages = state.has_all_messages();
+    let wishes = Wishes { about_ns: headline.about_ns, is_editable, is_page, has_all_messages, budget };
+    let scene = use_scene(&results, told.is_none().then_some((room, sight)), wishes, hint.is_some());
     let track = told.as_ref().map_or_else(|| (*track).clone(), |told| told.track.clone());
     let pace = told.as_ref().map(rows::Told::pace).or_else(|| scene.as_ref().map(diagram::Scene::pace));
     let playing = use_player(props, &track, &stage, pace);
@@ -140,7 +133,7 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
     let is_invited = is_page && !state.can_undo() && !playing.is_playing && hint.is_none();
     let lane_tabs = |chosen: usize| {
         let all = tabs(lanes.iter().map(|lane| lane_label(lane, at_ns)), chosen, &on_lane);
-        html! { <div class="setup-tabs">{ all }if is_editable && !is_page && told.is_some() { { keep(&lanes[chosen], chosen) } }</div> }
+        html! { <div class="setup-tabs">{ all }if is_editable && !is_page { { keep(&lanes[chosen], chosen) } }</div> }
     };
     let figure = html! {
         <div class={classes!("stage", hint.map(|_| "held"))} ref={stage}>
@@ -149,18 +142,14 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
                 <Rows told={told.clone()} {at_ns} is_secret={playing.is_introducing || props.is_presenting()} landing_ns={hint.and_then(|_| told.landing_ns(&results))} scrolls={room.height.is_some_and(|height| told.diagram.size.1 > height)} />
                 if is_editable && scenario.followed_line().is_some() { <button type="button" name="main-story" onclick={on_click(&props.dispatch, Action::Edit(Edit::set(key::FOLLOW, "none")))}>{ "Back to the main story" }</button> }
             } else if let Some(scene) = &scene {
-                if let Some(only) = only { { lane_tabs(only) } }
-                <Diagram scene={scene.clone()} {at_ns} is_secret={playing.is_introducing} {is_invited} is_held={hint.is_some()} {pointed} />
+                <Diagram scene={scene.clone()} {at_ns} is_secret={playing.is_introducing} {is_invited} is_held={hint.is_some()} has_numbers={props.tab() == Some(Tab::Why)} {pointed} />
                 if sight.window.is_some() { { button("whole-run", "", "Show the whole run".into(), false, set_sight.reform(move |_| Sight { window: None, ..sight })) } }
             }
         </div>
     };
     let (target, on_press) = match (&told, &scene) {
         (Some(told), _) => (told.targets(at_ns), told.on_press(sight, &set_sight, &props.dispatch)),
-        (_, Some(scene)) => (
-            scene.targets(at_ns),
-            scene.on_fold(&set_sight.reform(move |window| Sight { window: Some(window), ..sight })),
-        ),
+        (_, Some(scene)) => (scene.targets(at_ns), scene.on_press(sight, &set_sight)),
         _ => (Handlers::default().target, Handlers::default().on_press),
     };
     let on_key = keys::on_key(&target, props, &playing.on_action);
@@ -208,7 +197,8 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
             handlers,
             dock,
             controls: 1,
-            words: tab_words(&lanes, until_ns) + if is_page { CAPTION_WORDS } else { 0 },
+            words: told.as_ref().map_or(0, |_| tab_words(&lanes, until_ns))
+                + if is_page { CAPTION_WORDS } else { 0 },
             edits: edits(props, &lanes),
             drawer,
             key,

@@ -1,8 +1,8 @@
-//! Chooses the picture of a replicated run: the stage, the story, or the diagram to scale. They load when they are first shown.
+//! Chooses the picture of a replicated run: the stage, the story, or the timing diagram. They load when they are first shown.
 
 use super::{DrawPicture, Edition, SequenceProps, draw_diagrams, live};
 use crate::{
-    components::{Dispatch, focus},
+    components::{Dispatch, focus, form_elements::on_click},
     parts::{NotLoaded, part, use_loading},
     state::Action,
     views::{
@@ -24,7 +24,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 pub(crate) const DIAGRAMS: [(DiagramKind, &str); 3] =
-    [(DiagramKind::Stage, "Live"), (DiagramKind::Story, "Story"), (DiagramKind::Scale, "To scale")];
+    [(DiagramKind::Stage, "Live"), (DiagramKind::Story, "Story"), (DiagramKind::Scale, "Timing")];
 
 /// An address only names a picture that isn't the usual one.
 pub(crate) fn choosing(kind: DiagramKind, usual: DiagramKind) -> Edit {
@@ -81,7 +81,7 @@ pub(super) fn Pictures(PicturesProps { edition, view }: &PicturesProps) -> Html 
     let is_stage = shown == DiagramKind::Stage;
     let draw = if is_stage { loaded_stage().map(|stage| stage.draw) } else { (edition.diagrams)() };
     let is_waiting = draw.is_none();
-    let choice = html! { if view.has_controls() && view.widget.is_some() { <Choice {shown} {usual} {has_stage} {is_waiting} {wants_focus} dispatch={view.dispatch.clone()} /> } };
+    let choice = html! { if view.has_controls() && view.widget.is_some() { <Choice {shown} {usual} {has_stage} {is_waiting} {wants_focus} has_all_messages={view.state.has_all_messages()} dispatch={view.dispatch.clone()} /> } };
     let props = SequenceProps { edition, view: view.clone(), choice };
     match draw {
         Some(draw) => draw(props),
@@ -118,13 +118,16 @@ struct ChoiceProps {
     usual: DiagramKind,
     has_stage: bool,
     is_waiting: bool,
+    has_all_messages: bool,
     /// Another picture draws the buttons again, and they take the focus back.
     wants_focus: Shared<Cell<bool>>,
     dispatch: Dispatch,
 }
 
 #[component]
-fn Choice(ChoiceProps { shown, usual, has_stage, is_waiting, wants_focus, dispatch }: &ChoiceProps) -> Html {
+fn Choice(
+    ChoiceProps { shown, usual, has_stage, is_waiting, has_all_messages, wants_focus, dispatch }: &ChoiceProps,
+) -> Html {
     let root = use_node_ref();
     {
         let (root, wants_focus, is_waiting) = (root.clone(), wants_focus.clone(), *is_waiting);
@@ -145,5 +148,13 @@ fn Choice(ChoiceProps { shown, usual, has_stage, is_waiting, wants_focus, dispat
         });
         html! { <button type="button" name={kind.id()} aria-pressed={(kind == *shown).to_string()} {onclick}>{ label }</button> }
     };
-    html! { <div class="picture-choice" role="group" aria-label="Picture" ref={root}>{ for DIAGRAMS.into_iter().skip(usize::from(!has_stage)).map(button) }</div> }
+    let on_all = on_click(dispatch, Action::AllMessages(!has_all_messages));
+    html! {
+        <div class="picture-choice" role="group" aria-label="Picture" ref={root}>
+            { for DIAGRAMS.into_iter().skip(usize::from(!has_stage)).map(button) }
+            if *shown == DiagramKind::Scale {
+                <button type="button" name="upkeep" aria-label="All messages" aria-pressed={has_all_messages.to_string()} onclick={on_all}>{ "All" }</button>
+            }
+        </div>
+    }
 }

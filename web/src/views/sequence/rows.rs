@@ -46,7 +46,7 @@ impl PartialEq for Told {
     }
 }
 
-/// Lays out the story of a run, unless it is drawn to scale. While a row is held, all rows stay as they were.
+/// Lays out the story of a run, unless the timing diagram shows it. While a row is held, all rows stay as they were.
 #[hook]
 pub(super) fn use_told(
     results: &Results,
@@ -132,7 +132,7 @@ impl Told {
         })
     }
 
-    /// A press follows a request, opens the messages of a row to scale, or shows the rows that were left out.
+    /// A press follows a request, opens the timing of a row, or shows the rows that were left out.
     pub(super) fn on_press(
         &self,
         sight: Sight,

@@ -834,7 +834,7 @@ const RUN: &[Setting] = &[
         key: key::PICTURE,
         names: &["picture"],
         label: "Picture",
-        help: "`stage` plays the run, `story` has a row for each step that matters, and `scale` has every message at its true time. `auto` draws to scale where time is the point. Otherwise it is the stage in the playground, and the story elsewhere.",
+        help: "`stage` plays the run, `story` has a row for each step that matters, and `scale` is the timing diagram. `auto` is that diagram where time is the point. Otherwise it is the stage in the playground, and the story elsewhere.",
         default: "auto",
         group: "Run",
         field: plain!(Scenario.diagram: Word::new()),

@@ -6,7 +6,7 @@ use crate::{
     picture::Part,
     target::{Field, Target},
     text::{Unit as TimeUnit, capital, thousandths},
-    timeline::{pills, text},
+    timeline::{script, text},
     view::Choice,
 };
 use quorate_model::{
@@ -90,7 +90,7 @@ impl Grip for LineGrip {
     }
 
     fn step(&self, direction: Direction, steps: u32) -> Option<Move> {
-        let moved = if direction.is_vertical() {
+        let moved = if self.ruler.is_in_time(direction) {
             self.to(self.ruler.stepped_ns(self.line.at_ns, direction, steps), None)
         } else {
             self.to(self.line.at_ns, Some(self.ruler.stepped_node(self.node?, direction)?))
@@ -99,17 +99,19 @@ impl Grip for LineGrip {
     }
 
     fn hint(&self) -> &'static str {
-        if self.node.is_some() { "Sideways: another node. Esc: put it back." } else { "Esc: put it back." }
+        match (self.node, self.ruler.scale.is_horizontal()) {
+            (None, _) => "Esc: put it back.",
+            (Some(_), true) => "Up or down: another node. Esc: put it back.",
+            (Some(_), false) => "Sideways: another node. Esc: put it back.",
+        }
     }
 }
-
-const IN_TIME: [(&str, Direction); 2] = [("↑ Earlier", Direction::Up), ("↓ Later", Direction::Down)];
 
 pub(super) fn of_line(spot: Spot<'_>, index: usize) -> Option<Target> {
     let (script, trace) = (spot.scenario.experiment().script_lines(), spot.lane.trace);
     let line = script.get(index)?;
     let receiver = || {
-        let client = pills::actor(trace, &line.verb)?;
+        let client = script::actor(trace, &line.verb)?;
         let first =
             trace.messages.iter().find(|message| (message.from, message.sent_ns) == (client, line.at_ns));
         if let Actor::Node(id) = trace.actor(first?.to) { Some(id) } else { None }
@@ -132,7 +134,7 @@ pub(super) fn of_line(spot: Spot<'_>, index: usize) -> Option<Target> {
         .filter(|_| is_open(script, index))
         .map(|(label, verb)| super::adding(label, later_ns, verb));
     let own = |op: &quorate_model::trace::Operation| {
-        Some(op.client) == pills::actor(trace, &line.verb) && op.start_ns == line.at_ns
+        Some(op.client) == script::actor(trace, &line.verb) && op.start_ns == line.at_ns
     };
     let op = trace.operations.iter().position(own).filter(|_| line.verb.request_options().is_some());
     let fact = op.map(|at| {
@@ -147,7 +149,7 @@ pub(super) fn of_line(spot: Spot<'_>, index: usize) -> Option<Target> {
         removal: Some(removal),
         ..Target::default()
     };
-    Some(target.with_grip(grip, &IN_TIME))
+    Some(target.with_grip(grip, &spot.ruler.earlier_and_later()))
 }
 
 /// The fields for the time of a line, and for the value and the key of its request.
@@ -232,7 +234,7 @@ impl Grip for EndGrip {
     }
 
     fn step(&self, direction: Direction, steps: u32) -> Option<Move> {
-        (direction == Direction::Up)
+        (self.ruler.is_in_time(direction) && !direction.is_forward())
             .then(|| self.at(self.ruler.stepped_ns(self.ruler.scale.end_ns(), direction, steps)))
     }
 }
@@ -249,7 +251,7 @@ pub(super) fn of_open_end(spot: Spot<'_>, index: usize) -> Option<Target> {
     Some(
         Target::new(
             title,
-            "It lasts until the run ends. Drag this up to end it sooner.".into(),
+            "It lasts until the run ends. Drag this to the left to end it sooner.".into(),
             vec![choice],
         )
         .with_grip(grip, &[]),

@@ -6,7 +6,7 @@ use crate::{
     picture::Part,
     target::Target,
     text::span,
-    timeline::{lines::end_ns, text},
+    timeline::{text, timing::end_ns},
     view::Choice,
 };
 use quorate_model::{
@@ -69,7 +69,9 @@ impl Grip for ArrowGrip {
     }
 
     fn step(&self, direction: Direction, steps: u32) -> Option<Move> {
-        direction.is_vertical().then(|| self.to(self.ruler.stepped_ns(self.end_ns, direction, steps)))
+        self.ruler
+            .is_in_time(direction)
+            .then(|| self.to(self.ruler.stepped_ns(self.end_ns, direction, steps)))
     }
 
     fn hint(&self) -> &'static str {
@@ -100,7 +102,7 @@ pub(super) fn of_arrowhead(spot: Spot<'_>, at: MessageAt) -> Option<Target> {
     let choices = super::message::message_choices(spot.lane.trace, at);
     Some(
         Target::new(title, fact, choices)
-            .with_grip(grip, &[("↑ Faster", Direction::Up), ("↓ Slower", Direction::Down)]),
+            .with_grip(grip, &[("← Faster", Direction::Left), ("→ Slower", Direction::Right)]),
     )
 }
 

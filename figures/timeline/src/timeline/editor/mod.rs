@@ -49,7 +49,7 @@ pub struct Editor<'a> {
 
 #[derive(Clone, Copy)]
 pub enum Drawn<'a> {
-    ToScale(&'a DiagramLayout),
+    Timing(&'a DiagramLayout),
     /// The story of one lane, and its number.
     Story(&'a Diagram, u8),
     /// A list of rows without a diagram: their times, and the number of their lane.
@@ -60,18 +60,39 @@ pub enum Drawn<'a> {
 #[derive(Clone)]
 pub struct Ruler {
     scale: Scale,
-    /// The actors from left to right, each with its name and position.
+    /// The actors in the picture's order, each with its name and its position across the time axis.
     columns: Vec<(Peer, String, f64)>,
+    /// A drag that begins beyond this position doesn't change the node.
+    last_place: f64,
     pub lane: u8,
 }
 
 impl Ruler {
+    /// The two coordinates of a point: along the time axis, and across it. Time runs down in a story, and otherwise to the right.
+    const fn split(&self, (x, y): Point) -> (f64, f64) {
+        if self.scale.is_horizontal() { (x, y) } else { (y, x) }
+    }
+
+    /// True for the two arrow keys that move a mark in time.
+    pub const fn is_in_time(&self, direction: Direction) -> bool {
+        direction.is_vertical() != self.scale.is_horizontal()
+    }
+
+    /// The entries of a menu that move a mark back and forth in time.
+    pub const fn earlier_and_later(&self) -> [(&'static str, Direction); 2] {
+        if self.scale.is_horizontal() {
+            [("← Earlier", Direction::Left), ("→ Later", Direction::Right)]
+        } else {
+            [("↑ Earlier", Direction::Up), ("↓ Later", Direction::Down)]
+        }
+    }
+
     /// The round time at which something at `at_ns` ends up, if the pointer goes from one point to another.
     pub fn moved_ns(&self, at_ns: u64, from: Point, to: Point) -> u64 {
-        /// A sideways drag is never quite level, and shouldn't change the time.
+        /// A drag to another node is never quite straight, and shouldn't change the time.
         const SLACK: f64 = 4.0;
-        let down = to.1 - from.1;
-        if down.abs() < SLACK { at_ns } else { self.scale.moved_ns(at_ns, from.1, to.1) }
+        let (from, to) = (self.split(from).0, self.split(to).0);
+        if (to - from).abs() < SLACK { at_ns } else { self.scale.moved_ns(at_ns, from, to) }
     }
 
     /// The time that is some arrow keys away from `at_ns`.
@@ -79,7 +100,7 @@ impl Ruler {
         self.scale.stepped_ns(at_ns, direction, steps)
     }
 
-    /// The nodes from left to right, each with its name and position.
+    /// The nodes in the picture's order, each with its name and position.
     pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &str, f64)> {
         self.columns.iter().filter_map(|(peer, name, x)| {
             if let Peer::Node(id) = peer { Some((*id, name.as_str(), *x)) } else { None }
@@ -88,9 +109,13 @@ impl Ruler {
 
     /// The node that a mark on `start` ends up on, if the pointer goes from one point to another.
     pub fn moved_node(&self, start: NodeId, from: Point, to: Point) -> NodeId {
-        let x = self.nodes().find(|(id, ..)| *id == start).map_or(from.0, |(.., x)| x) + to.0 - from.0;
+        let (from, to) = (self.split(from).1, self.split(to).1);
+        if from > self.last_place {
+            return start;
+        }
+        let place = self.nodes().find(|(id, ..)| *id == start).map_or(from, |(.., place)| place) + to - from;
         self.nodes()
-            .min_by_key(|(id, _, other)| ((other - x).abs() as u32, *id != start))
+            .min_by_key(|(id, _, other)| ((other - place).abs() as u32, *id != start))
             .map_or(start, |(id, ..)| id)
     }
 
@@ -105,8 +130,8 @@ impl Ruler {
 struct ClockGrip(Ruler, u64);
 
 impl Grip for ClockGrip {
-    fn drag(&self, _: Point, (_, y): Point) -> Move {
-        Move::Seek(self.0.scale.at_ns(y))
+    fn drag(&self, _: Point, to: Point) -> Move {
+        Move::Seek(self.0.scale.at_ns(self.0.split(to).0))
     }
 
     fn step(&self, direction: Direction, steps: u32) -> Option<Move> {
@@ -192,13 +217,15 @@ impl Editor<'_> {
 
     fn ruler(&self, number: u8) -> Option<(&Lane<'_>, Ruler)> {
         let (lane, scale, places): (_, _, Vec<(ActorAt, f64)>) = match self.picture {
-            Drawn::ToScale(layout) => {
-                let (lane, place) =
-                    self.lanes.iter().zip(&layout.lanes).find(|(_, place)| place.number == number)?;
+            Drawn::Timing(layout) => {
+                // Menus also offer the actors in a pile. No drag reaches them.
+                let places = layout.rows(number.into()).flat_map(|(actors, y)| {
+                    actors.iter().map(move |at| (*at, if actors.len() == 1 { y } else { f64::MAX }))
+                });
                 (
-                    lane,
-                    Scale::Axis(layout.axis.clone(), layout.top),
-                    place.columns.iter().map(|at| (*at, place.x(*at))).collect(),
+                    self.lanes.get(usize::from(number))?,
+                    Scale::Axis(layout.axis.clone(), layout.left),
+                    places.collect(),
                 )
             }
             Drawn::Story(diagram, told) => {
@@ -224,7 +251,11 @@ impl Editor<'_> {
         };
         let column =
             |(at, x): (ActorAt, f64)| (Peer::of(lane.trace.actor(at)), text::actor(lane.trace, at), x);
-        Some((lane, Ruler { scale, columns: places.into_iter().map(column).collect(), lane: number }))
+        let last_place = if let Drawn::Timing(layout) = self.picture { layout.foot } else { f64::MAX };
+        Some((
+            lane,
+            Ruler { scale, columns: places.into_iter().map(column).collect(), last_place, lane: number },
+        ))
     }
 
     /// The menu and the drag of a part. `point` is where it was pressed, or `None` for the keyboard.
@@ -243,13 +274,14 @@ impl Editor<'_> {
             | Part::Close(lane)
             | Part::Knob(lane, _) => lane,
             _ => match self.picture {
-                Drawn::ToScale(layout) => layout.options.first_lane,
+                Drawn::Timing(_) => 0,
                 Drawn::Story(_, lane) | Drawn::List(_, lane) => lane,
             },
         };
         let (lane, ruler) = self.ruler(number)?;
-        let pressed_ns =
-            point.filter(|_| matches!(part, Part::Lifeline(..))).map(|(_, y)| ruler.scale.at_ns(y));
+        let pressed_ns = point
+            .filter(|_| matches!(part, Part::Lifeline(..)))
+            .map(|point| ruler.scale.at_ns(ruler.split(point).0));
         let at_ns = match (self.budget, pressed_ns) {
             (Some(budget), Some(ns)) => ns.clamp(budget.from_ns, budget.to_ns),
             (Some(budget), None) => self.fault_ns(budget),
@@ -266,8 +298,8 @@ impl Editor<'_> {
             Part::Clock => Some(Target::default().with_grip(ClockGrip(ruler, self.at_ns), &[])),
             Part::Event(_, line) => event::of_line(spot, line as usize),
             Part::Repair(_, line) => event::of_open_end(spot, line as usize),
-            Part::Actor(_, actor) if let Drawn::ToScale(layout) = self.picture => {
-                Some(split::with_grip(node::menu(spot, actor), spot, actor, layout.card_size()))
+            Part::Actor(_, actor) if let Drawn::Timing(layout) = self.picture => {
+                Some(split::with_grip(node::menu(spot, actor), spot, actor, (layout.left, layout.pitch())))
             }
             Part::Actor(_, actor) | Part::Lifeline(_, actor) => Some(node::menu(spot, actor)),
             Part::Site(_, node) => node::of_site(spot, node),

@@ -31,9 +31,9 @@ pub(super) fn menu(spot: Spot<'_>, actor: ActorAt) -> Target {
     let when = text::happens_at(spot.at_ns);
     let target = match lane.trace.actor(actor) {
         Actor::Node(id) => {
-            let card = lane.protocol.card(lane, &Moment::new(lane.trace, spot.shown_ns), actor);
+            let state = lane.protocol.state(lane, &Moment::new(lane.trace, spot.shown_ns), actor);
             let own = lane.protocol.choices(spot.scenario, lane, actor, spot.at_ns);
-            let fact = format!("{}. {when}", card.label(&name));
+            let fact = format!("{}. {when}", state.label(&name));
             Target::new(name, fact, [of_node(spot, actor, id), own].concat())
         }
         Actor::Client(id) => {

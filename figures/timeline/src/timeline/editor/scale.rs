@@ -1,31 +1,35 @@
-//! Turns heights in a picture into times.
+//! Turns positions in a picture into times.
 
 use crate::{grip::Direction, timeline::Axis};
 
 #[derive(Clone)]
 pub(super) enum Scale {
-    /// An axis, and the height at which it starts.
+    /// An axis, and the position at which it starts.
     Axis(Axis, f64),
     /// The time and the height of each row of a story, and the end of the run. Between two rows, the time is about halfway.
     Rows(Vec<(u64, f64)>, u64),
 }
 
 impl Scale {
-    pub(super) fn at_ns(&self, y: f64) -> u64 {
+    pub(super) const fn is_horizontal(&self) -> bool {
+        matches!(self, Scale::Axis(..))
+    }
+
+    pub(super) fn at_ns(&self, position: f64) -> u64 {
         match self {
-            Scale::Axis(axis, top) => axis.snapped_ns(y - top),
-            Scale::Rows(rows, end_ns) => in_gap(rows, rows.partition_point(|(_, row_y)| *row_y < y), *end_ns),
+            Scale::Axis(axis, start) => axis.snapped_ns(position - start),
+            Scale::Rows(rows, end_ns) => in_gap(rows, rows.partition_point(|(_, y)| *y < position), *end_ns),
         }
     }
 
-    /// The time of a mark at `at_ns`, once the pointer has gone from one height to another.
-    pub(super) fn moved_ns(&self, at_ns: u64, from_y: f64, to_y: f64) -> u64 {
+    /// The time of a mark at `at_ns`, once the pointer has gone from one position to another.
+    pub(super) fn moved_ns(&self, at_ns: u64, from: f64, to: f64) -> u64 {
         match self {
-            Scale::Axis(axis, _) => axis.snapped_ns(axis.position(at_ns) + to_y - from_y),
+            Scale::Axis(axis, _) => axis.snapped_ns(axis.position(at_ns) + to - from),
             Scale::Rows(rows, end_ns) => {
-                let distance = |at: &usize| (rows[*at].1 - from_y).abs() as u32;
+                let distance = |at: &usize| (rows[*at].1 - from).abs() as u32;
                 let (own, gap) =
-                    ((0..rows.len()).min_by_key(distance), rows.partition_point(|(_, y)| *y < to_y));
+                    ((0..rows.len()).min_by_key(distance), rows.partition_point(|(_, y)| *y < to));
                 if own.is_some_and(|own| (own..=own + 1).contains(&gap)) {
                     at_ns
                 } else {

@@ -90,20 +90,21 @@ impl Sides {
     }
 }
 
-/// Dragging a card away cuts it off. Dropping it on another card puts the two on one side.
-struct CardGrip {
+/// Dragging the head of a row away cuts its actor off. Dropping it on another head puts the two on one side.
+struct HeadGrip {
     sides: Sides,
     mover: Peer,
     name: String,
-    /// All cards, with the position of their middle.
-    cards: Vec<(Peer, f64)>,
+    /// All heads, with the height of their middle.
+    heads: Vec<(Peer, f64)>,
+    /// The right edge of the heads, and the distance between them.
     size: Point,
 }
 
-impl Grip for CardGrip {
-    fn drag(&self, from: Point, to: Point) -> Move {
-        let is_level = (to.1 - from.1).abs() < self.size.1 * 0.7;
-        match self.cards.iter().find(|(_, x)| is_level && (x - to.0).abs() <= self.size.0 / 2.0 + 2.0) {
+impl Grip for HeadGrip {
+    fn drag(&self, _: Point, (x, y): Point) -> Move {
+        let (right, pitch) = self.size;
+        match self.heads.iter().find(|(_, own)| x <= right && (own - y).abs() <= pitch / 2.0) {
             Some((peer, _)) if *peer == self.mover => Move::STAY,
             Some((peer, _)) => Move::Edit(self.sides.joining(self.mover, *peer), None),
             None => Move::Edit(self.sides.moving(&[self.mover], None), None),
@@ -119,19 +120,19 @@ impl Grip for CardGrip {
     }
 
     fn hint(&self) -> &'static str {
-        "Away: cut it off. Onto another card: the same side."
+        "Away: cut it off. Onto another name: the same side."
     }
 }
 
 pub(super) fn with_grip(target: Target, spot: Spot<'_>, actor: ActorAt, size: Point) -> Target {
-    let cards = spot.ruler.columns.iter().map(|(peer, _, x)| (*peer, *x)).collect();
+    let heads = spot.ruler.columns.iter().map(|(peer, _, y)| (*peer, *y)).collect();
     target.with_grip(
-        CardGrip { sides: Sides::at(spot), mover: spot.peer(actor), name: spot.name(actor), cards, size },
+        HeadGrip { sides: Sides::at(spot), mover: spot.peer(actor), name: spot.name(actor), heads, size },
         &[],
     )
 }
 
-/// Adds the choices that do what a drag of the card does.
+/// Adds the choices that do what a drag of the head does.
 pub(super) fn with_choices(target: Target, spot: Spot<'_>, actor: ActorAt) -> Target {
     /// With more nodes, the pairs would fill the screen.
     const MAX_PAIRED: usize = 8;

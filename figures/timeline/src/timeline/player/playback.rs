@@ -232,10 +232,13 @@ fn messages(trace: &Trace) -> usize {
 
 fn lane(setup: &PlayedSetup) -> Lane<'_> {
     let played = setup.played();
+    let has_one_leader =
+        setup.presenter.pane == Pane::Time && played.scenario.experiment().traits().has_leader;
     Lane {
         script: played.scenario.experiment().played_lines(played.trace()),
         protocol: setup.shown.protocol(),
         verdicts: &played.judged.verdicts,
+        waits: played.scenario.modes().first().filter(|_| has_one_leader).map(|mode| mode.leader.ack.waits),
         ..Lane::new((setup.title.clone(), setup.subtitle.clone()), played.trace(), setup.shown.spans())
     }
 }

@@ -13,7 +13,7 @@ use quorate_model::{
 
 /// An actor's display name: "n1", "Node-A", "Ann", "monitor" or "c2". If the only client has no name, it is just "client".
 pub fn actor(trace: &Trace, at: ActorAt) -> String {
-    if is_the_client(trace, at) { "client".into() } else { short(&trace.name(at)) }
+    if is_the_client(trace, at) { "client".into() } else { trace.name(at) }
 }
 
 /// True for the only client of a run, unless the reader has named it.
@@ -130,7 +130,7 @@ pub fn label(trace: &Trace, spans: &Spans, at: MessageAt) -> String {
 /// A short name for an operation: "x=3", "read x".
 pub fn operation_name(trace: &Trace, at: OpAt) -> String {
     let op = trace.operation(at);
-    let key = short(trace.texts.get(op.key));
+    let key = trace.texts.get(op.key);
     match op.kind {
         OpKind::Get => format!("read {key}"),
         OpKind::Put | OpKind::Cas => pair(trace, op.key, op.value),
@@ -152,7 +152,7 @@ pub fn request_name(trace: &Trace, at: OpAt) -> String {
 
 /// Formats a key and its value: "x=5", or "no x" if there is no value.
 pub fn pair(trace: &Trace, key: TextAt, value: Option<TextAt>) -> String {
-    let key = short(trace.texts.get(key));
+    let key = trace.texts.get(key);
     match value {
         Some(value) => format!("{key}={}", short_key(trace.texts.get(value))),
         None => format!("no {key}"),

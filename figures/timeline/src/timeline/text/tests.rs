@@ -1,7 +1,7 @@
 use super::*;
 use crate::{
     picture::to_html,
-    timeline::{Options, View, player::sample::playback, sample::MS, sequence, tests::with_three},
+    timeline::{Options, View, player::sample::playback, sample::MS, sequence, timing::tests::with_three},
     view::Headline,
 };
 use quorate_model::trace::{EventKind, MessageAt, Moment, OpAt};
@@ -243,7 +243,7 @@ fn a_chosen_system_brings_its_own_words() {
     let playback = playback(address);
     let lanes = playback.lanes();
     let (trace, spans) = (lanes[0].trace, lanes[0].spans);
-    let window = View { from_ns: 0, to_ns: trace.end_ns, height: crate::timeline::Height::Axis(480.0) };
+    let window = View { from_ns: 0, to_ns: trace.end_ns, height: None };
     let picture = sequence(&lanes, window, &Options { has_legend: true, ..Options::default() }, 1_200.0);
     let picture = to_html(&picture);
     assert!(picture.contains(">primary<") && !picture.contains(">leader<"));

@@ -1,23 +1,23 @@
 //! The time axis. The whole window always fits. The axis is even if it can be, and otherwise stretches where events are close.
-//! If that isn't enough, it keeps what matters most and folds the rest into bands. `fit.rs` decides which.
+//! If that isn't enough, it keeps what matters most and cuts out the rest. `fit.rs` decides which.
 
 mod fit;
 
-use super::{Lane, Options};
+use super::layout::Band;
 use crate::{
     player::scrub_step_ns,
     text::Unit,
     time_scale::{TimeScale, round_step},
+    timeline::{Lane, Options},
 };
-use quorate_model::trace::MessageAt;
 
-/// The positions of a window's times, in pixels below its start.
+/// The positions of a window's times, in pixels from its start.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Axis {
     scale: TimeScale,
     pub from_ns: u64,
     pub to_ns: u64,
-    pub height: f64,
+    pub length: f64,
     pub folds: Vec<Fold>,
 }
 
@@ -29,20 +29,20 @@ pub struct Fold {
 }
 
 /// The smallest distance between two gridlines, on an even axis and on a stretched one.
-const GRID: (f64, f64) = (46.0, 24.0);
+const GRID: (f64, f64) = (64.0, 48.0);
 
 impl Axis {
-    /// The axis for a window, in which each lane has these messages.
+    /// The axis for a window, with room for what the bands show.
     pub(super) fn new(
         lanes: &[Lane<'_>],
-        messages: &[Vec<MessageAt>],
+        bands: &[Band],
         window: (u64, u64),
-        height: f64,
+        length: f64,
         options: &Options,
     ) -> Self {
-        let (knots, folds) = fit::knots(lanes, messages, window, height, options);
-        let height = knots.last().map_or(height, |(_, y)| *y);
-        Axis { scale: TimeScale::through(knots), from_ns: window.0, to_ns: window.1, height, folds }
+        let (knots, folds) = fit::knots(lanes, bands, window, length, options);
+        let length = knots.last().map_or(length, |(_, x)| *x);
+        Axis { scale: TimeScale::through(knots), from_ns: window.0, to_ns: window.1, length, folds }
     }
 
     /// The position of a time. Times outside the window are at its ends.
@@ -52,7 +52,7 @@ impl Axis {
 
     /// Like [`position`](Self::position), but the axis goes on beyond its ends.
     pub(super) fn position_beyond(&self, at_ns: u64) -> f64 {
-        let pace = self.height / (self.to_ns - self.from_ns) as f64;
+        let pace = self.length / (self.to_ns - self.from_ns) as f64;
         let beyond = at_ns.saturating_sub(self.to_ns) as f64 - self.from_ns.saturating_sub(at_ns) as f64;
         self.position(at_ns) + beyond * pace
     }
@@ -63,8 +63,8 @@ impl Axis {
 
     /// A round time that is a few pixels long at this instant. Drags and arrow keys move in such steps.
     pub fn step_ns(&self, at_ns: u64) -> u64 {
-        let y = self.position(at_ns);
-        let around = |by: f64| self.at_ns(y + by).abs_diff(at_ns);
+        let x = self.position(at_ns);
+        let around = |by: f64| self.at_ns(x + by).abs_diff(at_ns);
         let near = [around(14.0), around(-14.0)].into_iter().filter(|ns| *ns > 0).min().unwrap_or(1);
         10_u64.pow(near.ilog10()).min(scrub_step_ns(self.to_ns - self.from_ns))
     }

@@ -1,0 +1,423 @@
+//! Judges the timing diagram. It reads the shapes of the finished picture, and looks for each in the trace.
+
+use crate::swarm::require;
+use quorate_figures::{
+    picture::{Element, Node, legible::illegible},
+    text::span,
+    timeline::{DiagramLayout, Lane, Options, SequenceView, sequence},
+    view::Results,
+};
+use quorate_model::{
+    consistency,
+    protocol::leader_follower::Waits,
+    trace::{Actor, ActorAt, Arrival, Event, EventKind, Message, OpAt, Operation, Outcome, Style, Topic},
+};
+
+type Point = (f64, f64);
+
+/// A column of text, and a phone.
+pub const WIDTHS: [f64; 2] = [680.0, 390.0];
+/// Pictures have two decimals.
+const ROUNDING: f64 = 0.06;
+/// An arrow starts and ends at the edge of a bar, which is at most this far from its row.
+const EDGE: f64 = 12.1;
+
+pub struct Timing<'a> {
+    pub lanes: Vec<Lane<'a>>,
+    pub layout: DiagramLayout,
+    pub picture: Element,
+}
+
+impl<'a> Timing<'a> {
+    /// The still of a run. `change` may choose other options.
+    pub fn new(results: &'a Results, width: f64, change: impl Fn(Options) -> Options) -> Self {
+        let lanes = SequenceView::all_lanes(results);
+        let (view, options) = SequenceView::still(results, lanes.len(), None);
+        let options = change(options);
+        let picture = sequence(&lanes, view, &options, width);
+        Timing { layout: DiagramLayout::new(&lanes, view, options, width), lanes, picture }
+    }
+
+    pub fn judge(&self) -> Result<(), String> {
+        let faults = illegible(&self.picture);
+        require(faults.is_empty(), || faults.join(", "))?;
+        self.ticks()?;
+        let runs = of_class(&self.picture, "run");
+        require(runs.len() == self.lanes.len(), || "a setup has no band".into())?;
+        for (number, (lane, run)) in self.lanes.iter().zip(runs).enumerate() {
+            let band = Band { lane, number, layout: &self.layout, run };
+            let checks = [
+                Band::rows,
+                Band::arrows,
+                Band::answers,
+                Band::bars,
+                Band::ribbons,
+                Band::windows,
+                Band::discs,
+            ];
+            let checked = checks
+                .into_iter()
+                .try_for_each(|check| check(&band))
+                .and_then(|()| band.verdict(&self.picture));
+            checked.map_err(|problem| format!("in setup {}, {problem}", number + 1))?;
+        }
+        Ok(())
+    }
+
+    fn ticks(&self) -> Result<(), String> {
+        for tick in of_class(&self.picture, "tick") {
+            let label = words(tick).replace(',', "");
+            let (number, unit) = label.split_once('\u{202f}').unwrap_or((&label, "s"));
+            let units = [("ns", 1.0), ("µs", 1e3), ("ms", 1e6), ("s", 1e9), ("min", 6e10), ("h", 3.6e12)];
+            let unit_ns =
+                units.iter().find(|(symbol, _)| *symbol == unit).ok_or(format!("“{label}” has no unit"))?.1;
+            let at_ns = (number.parse::<f64>().map_err(|_| format!("“{label}” is no time"))? * unit_ns)
+                .round() as u64;
+            require((tick.number("x") - self.layout.x(at_ns)).abs() < 12.0, || {
+                format!("“{label}” is at another time")
+            })?;
+        }
+        Ok(())
+    }
+}
+
+pub fn of_class<'a>(picture: &'a Element, class: &str) -> Vec<&'a Element> {
+    picture.descendants().into_iter().filter(|element| element.attribute("class") == Some(class)).collect()
+}
+
+/// All text in an element.
+pub fn words(element: &Element) -> String {
+    let text = |node: &Node| match node {
+        Node::Text(text) => text.clone(),
+        Node::Element(child) => words(child),
+    };
+    element.nodes().iter().map(text).collect()
+}
+
+/// The points of each piece of a path.
+pub fn pieces(path: &Element) -> Vec<Vec<Point>> {
+    let points = |piece: &str| {
+        let numbers: Vec<f64> =
+            piece.split([' ', 'L', 'Q', 'Z']).filter_map(|number| number.parse().ok()).collect();
+        numbers.chunks(2).map(|pair| (pair[0], pair[1])).collect()
+    };
+    path.attribute("d").unwrap_or_default().split('M').skip(1).map(points).collect()
+}
+
+const fn end_ns(message: &Message) -> u64 {
+    let (Arrival::At(ns) | Arrival::InTransit(ns) | Arrival::Lost(ns, _)) = message.arrival;
+    ns
+}
+
+struct Band<'a> {
+    lane: &'a Lane<'a>,
+    number: usize,
+    layout: &'a DiagramLayout,
+    run: &'a Element,
+}
+
+impl Band<'_> {
+    fn y(&self, actor: ActorAt) -> f64 {
+        self.layout.rows(self.number).find(|(actors, _)| actors.contains(&actor)).map_or(f64::NAN, |(_, y)| y)
+    }
+
+    fn has_row(&self, actor: ActorAt) -> bool {
+        self.layout.rows(self.number).any(|(actors, _)| actors == [actor])
+    }
+
+    fn is_at(&self, x: f64, at_ns: u64) -> bool {
+        (x - self.layout.x(at_ns.min(self.layout.now_ns))).abs() < ROUNDING
+    }
+
+    fn is_seen(&self, at_ns: u64) -> bool {
+        at_ns <= self.layout.now_ns && self.layout.axis.shows(at_ns)
+    }
+
+    fn followed(&self) -> impl Iterator<Item = (OpAt, &Operation)> {
+        self.layout.followed(self.number).map(|op| (op, self.lane.trace.operation(op)))
+    }
+
+    fn rows(&self) -> Result<(), String> {
+        let nodes = (0..)
+            .map(ActorAt)
+            .zip(&self.lane.trace.actors)
+            .filter(|(_, actor)| matches!(actor, Actor::Node(_)));
+        for (node, _) in nodes {
+            let count = self.layout.rows(self.number).filter(|(actors, _)| actors.contains(&node)).count();
+            require(count == 1, || format!("{node:?} is in {count} rows"))?;
+        }
+        Ok(())
+    }
+
+    /// The messages that an arrow could be.
+    fn messages(&self, arrow: &[Point]) -> impl Iterator<Item = &Message> {
+        let (from, to) = (arrow[0], arrow[arrow.len() - 1]);
+        self.lane.trace.messages.iter().filter(move |message| {
+            let (top, foot) = (self.y(message.from), self.y(message.to));
+            let is_cut = message.sent_ns < self.layout.axis.from_ns;
+            let has_arrived = matches!(message.arrival, Arrival::At(ns) if ns <= self.layout.now_ns);
+            let is_between = (top.min(foot)..=top.max(foot)).contains(&to.1);
+            self.is_at(from.0, message.sent_ns)
+                && self.is_at(to.0, end_ns(message))
+                && (is_cut || (from.1 - top).abs() < EDGE)
+                && if has_arrived { (to.1 - foot).abs() < EDGE } else { is_between }
+        })
+    }
+
+    fn drawn(&self, class: &str) -> Vec<Vec<Point>> {
+        of_class(self.run, class).into_iter().flat_map(pieces).collect()
+    }
+
+    fn arrows(&self) -> Result<(), String> {
+        for class in ["copy", "awaited", "answer", "other"] {
+            for arrow in self.drawn(class) {
+                let is_answer =
+                    |message: &Message| message.style == Style::Reply || message.topic == Topic::Confirm;
+                let fits = |message: &Message| match class {
+                    "copy" => !is_answer(message),
+                    "answer" => is_answer(message),
+                    _ => true,
+                };
+                require(self.messages(&arrow).any(fits), || {
+                    format!("the {class} arrow {arrow:?} is no such message")
+                })?;
+            }
+        }
+        let all = [self.drawn("copy"), self.drawn("awaited"), self.drawn("answer")].concat();
+        for (op, request) in self.followed() {
+            let own = self.lane.trace.messages.iter().filter(|message| message.op == Some(op));
+            let of_client = own.filter(|message| [message.from, message.to].contains(&request.client));
+            for message in of_client.filter(|it| {
+                matches!(it.topic, Topic::Request | Topic::Done)
+                    && self.is_seen(it.sent_ns)
+                    && end_ns(it) <= self.layout.now_ns
+            }) {
+                let is_drawn = all.iter().any(|arrow| self.messages(arrow).any(|other| other == message));
+                require(is_drawn, || format!("{message:?} has no arrow"))?;
+            }
+        }
+        Ok(())
+    }
+
+    /// A green answer comes before an "ok". A leader that waits for some followers has that many.
+    fn answers(&self) -> Result<(), String> {
+        let (trace, green) = (self.lane.trace, self.drawn("awaited"));
+        let decided_ns = |op: OpAt| {
+            let is_decision =
+                |event: &&Event| [EventKind::Acknowledged(op), EventKind::Served(op)].contains(&event.what);
+            trace.events.iter().rfind(is_decision).map(|event| event.at_ns)
+        };
+        for arrow in &green {
+            let is_awaited = |message: &Message| {
+                self.followed().any(|(op, request)| match message.topic {
+                    Topic::Done => message.op == Some(op) && request.outcome == Outcome::Ok,
+                    _ => matches!(message.arrival, Arrival::At(ns) if Some(ns) <= decided_ns(op) && ns >= request.start_ns),
+                })
+            };
+            require(self.messages(arrow).any(is_awaited), || {
+                format!("nothing waited for the green arrow {arrow:?}")
+            })?;
+        }
+        let writes: Vec<_> = self.followed().filter(|(_, request)| request.kind.is_write()).collect();
+        let is_irregular =
+            |event: &Event| matches!(event.what, EventKind::Unreplicated { .. } | EventKind::StopsWaiting(_));
+        let needed = match (self.lane.waits, &writes[..]) {
+            (Some(Waits::Nothing | Waits::Leader), _) => 0,
+            (Some(Waits::Any(count)), [(_, write)])
+                if write.matched
+                    && write.retries == 0
+                    && write.done_ns().is_some_and(|ns| self.is_seen(ns))
+                    && !trace.events.iter().any(is_irregular) =>
+            {
+                count as usize
+            }
+            _ => return Ok(()),
+        };
+        let count =
+            green.iter().filter(|arrow| self.messages(arrow).any(|it| it.topic != Topic::Done)).count();
+        require(count == needed, || format!("{count} answers are green, but the leader waits for {needed}"))
+    }
+
+    fn bars(&self) -> Result<(), String> {
+        let is_its = |bar: &Element, request: &Operation| {
+            let (left, right) = (bar.number("x"), bar.number("x") + bar.number("width"));
+            let ends = request.end_ns.is_some_and(|end_ns| {
+                self.is_at(right, end_ns) || right - left < 3.1 && right > self.layout.x(end_ns)
+            });
+            let is_in_row =
+                (bar.number("y") + bar.number("height") / 2.0 - self.y(request.client)).abs() < ROUNDING;
+            self.is_at(left, request.start_ns) && ends && is_in_row && request.outcome != Outcome::Unknown
+        };
+        let bars = of_class(self.run, "wait");
+        for bar in &bars {
+            require(self.followed().any(|(_, request)| is_its(bar, request)), || {
+                "a black bar is no answered request".into()
+            })?;
+        }
+        for (op, request) in self.followed().filter(|(_, request)| self.is_seen(request.start_ns)) {
+            let is_answered = request.outcome != Outcome::Unknown
+                && request.end_ns.is_some_and(|ns| ns <= self.layout.now_ns);
+            require(!is_answered || bars.iter().any(|bar| is_its(bar, request)), || {
+                format!("{op:?} has no bar")
+            })?;
+        }
+        for text in self.run.descendants().into_iter().filter(|element| element.tag() == "text") {
+            let said = words(text);
+            let Some(time) = said.strip_prefix("waits ").or_else(|| Some(said.strip_prefix("ok in ")?))
+            else {
+                continue;
+            };
+            let took = |request: &Operation| request.end_ns.map(|end_ns| span(end_ns - request.start_ns));
+            require(self.followed().any(|(_, request)| took(request).as_deref() == Some(time)), || {
+                format!("“{said}” is false")
+            })?;
+        }
+        let oks =
+            of_class(self.run, "result").into_iter().filter(|pill| words(pill).starts_with("ok")).count();
+        let succeeded = self
+            .followed()
+            .filter(|(_, it)| it.kind.is_write() && it.matched && it.done_ns().is_some())
+            .count();
+        require(oks <= succeeded, || "an “ok” was never said".into())
+    }
+
+    /// The followed write that a node gets with an event.
+    fn gained(&self, event: &Event) -> Option<OpAt> {
+        let op = match event.what {
+            EventKind::Accepted { op, .. } | EventKind::Received { op, .. } => op,
+            EventKind::Stored { version, .. } => self.lane.trace.versions.get(version).op,
+            _ => return None,
+        };
+        self.followed().any(|(own, request)| own == op && request.kind.is_write()).then_some(op)
+    }
+
+    fn ribbons(&self) -> Result<(), String> {
+        let (trace, ribbons) = (self.lane.trace, of_class(self.run, "ribbon"));
+        let is_on = |ribbon: &Element, node: ActorAt| {
+            (ribbon.number("y") - ROUNDING..=ribbon.number("y") + ribbon.number("height"))
+                .contains(&self.y(node))
+        };
+        let has_elections = trace
+            .events
+            .iter()
+            .all(|event| !matches!(event.what, EventKind::Received { .. } | EventKind::Stored { .. }));
+        for ribbon in &ribbons {
+            let (left, right) = (ribbon.number("x"), ribbon.number("x") + ribbon.number("width"));
+            let begins = |event: &Event| {
+                let gains = self.gained(event).is_some()
+                    || matches!(event.what, EventKind::Restarted | EventKind::Installed { .. })
+                    || has_elections && matches!(event.what, EventKind::Arrived(_));
+                gains && self.is_at(left, event.at_ns) && is_on(ribbon, event.actor)
+            };
+            require(trace.events.iter().any(begins), || {
+                format!("no write arrives where the ribbon at {left} begins")
+            })?;
+            let mut outages = self.lane.spans.off.all().iter().filter(|off| is_on(ribbon, off.actor));
+            let overlap =
+                |from_ns: u64, to_ns: u64| right.min(self.layout.x(to_ns)) - left.max(self.layout.x(from_ns));
+            require(outages.all(|off| overlap(off.from_ns, off.to_ns) < 1.1), || {
+                "a node that is down has a ribbon".into()
+            })?;
+        }
+        for event in trace
+            .events
+            .iter()
+            .filter(|it| self.gained(it).is_some() && self.is_seen(it.at_ns) && self.has_row(it.actor))
+        {
+            let x = self.layout.x(event.at_ns);
+            let covers = |ribbon: &&Element| {
+                is_on(ribbon, event.actor)
+                    && (ribbon.number("x") - ROUNDING
+                        ..=ribbon.number("x") + ribbon.number("width") + ROUNDING)
+                        .contains(&x)
+            };
+            require(ribbons.iter().any(covers), || format!("{event:?} has no ribbon"))?;
+        }
+        Ok(())
+    }
+
+    /// A red window begins with an "ok", and ends before a second node has the write.
+    fn windows(&self) -> Result<(), String> {
+        let events = &self.lane.trace.events;
+        for corners in self.drawn("window") {
+            let (left, right) = (corners[0].0, corners.iter().map(|(x, _)| *x).fold(0.0, f64::max));
+            let is_its = |ok: &Event| {
+                let EventKind::Acknowledged(op) = ok.what else { return false };
+                let mut copies =
+                    events.iter().filter(|event| event.actor != ok.actor && self.gained(event) == Some(op));
+                self.is_at(left, ok.at_ns) && copies.all(|copy| self.layout.x(copy.at_ns) > right - ROUNDING)
+            };
+            require(events.iter().any(is_its), || {
+                format!("the window from {left} to {right} is no time with one copy")
+            })?;
+        }
+        Ok(())
+    }
+
+    fn discs(&self) -> Result<(), String> {
+        /// A band leaves out further marks.
+        const MOST: usize = 40;
+        let crashes: fn(&Event) -> bool =
+            |event| matches!(event.what, EventKind::Killed | EventKind::Crashed);
+        let leads: fn(&Event) -> bool =
+            |event| matches!(event.what, EventKind::Leads { .. }) && event.at_ns > 0;
+        for (class, is_it) in [("crash", crashes), ("leads", leads)] {
+            let centre = |mark: &Element| {
+                let disc = mark.descendants().into_iter().find(|element| element.tag() == "circle")?;
+                Some((disc.number("cx"), disc.number("cy")))
+            };
+            let marks: Vec<Point> = of_class(self.run, class).into_iter().filter_map(centre).collect();
+            let is_its = |(x, y): &Point, event: &Event| {
+                self.is_at(*x, event.at_ns) && (y - self.y(event.actor)).abs() < ROUNDING
+            };
+            let events =
+                || self.lane.trace.events.iter().filter(|event| is_it(event) && self.is_seen(event.at_ns));
+            for mark in &marks {
+                require(events().any(|event| is_its(mark, event)), || {
+                    format!("“{class}” at {mark:?} didn't happen")
+                })?;
+            }
+            let is_needed = class == "crash" || !self.lane.trace.has_pipeline;
+            for event in events().filter(|_| is_needed && events().count() <= MOST / 2) {
+                require(marks.iter().any(|mark| is_its(mark, event)), || format!("{event:?} has no mark"))?;
+            }
+        }
+        Ok(())
+    }
+
+    fn verdict(&self, picture: &Element) -> Result<(), String> {
+        let Some((_, write)) = self.followed().find(|(_, request)| request.kind.is_write()) else {
+            return Ok(());
+        };
+        let rows = || self.layout.rows(self.number).map(|(_, y)| y);
+        let (top, foot) = (rows().fold(f64::MAX, f64::min), rows().fold(0.0, f64::max));
+        let is_own = |pill: &&Element| {
+            let y = pill
+                .descendants()
+                .into_iter()
+                .find(|element| element.tag() == "text")
+                .map_or(0.0, |text| text.number("y"));
+            let above = self
+                .number
+                .checked_sub(1)
+                .map_or(0.0, |other| self.layout.rows(other).map(|(_, y)| y).fold(0.0, f64::max));
+            above < y && y < foot.max(top + 5.0)
+        };
+        let said = of_class(picture, "verdict").into_iter().find(is_own).map(words).unwrap_or_default();
+        let is_lost = || {
+            consistency::lost(self.lane.trace).iter().any(|lost| self.lane.trace.operation(lost.op) == write)
+        };
+        let is_true = match said.as_str() {
+            "“ok”, but lost" => is_lost(),
+            "“ok”, and kept" => {
+                write.done_ns().is_some()
+                    && (self.lane.waits.is_none()
+                        || !is_lost()
+                        || self.layout.now_ns < self.lane.trace.end_ns)
+            }
+            "no answer" => write.end_ns.is_none(),
+            _ => true,
+        };
+        require(is_true, || format!("the verdict “{said}” is false"))
+    }
+}
