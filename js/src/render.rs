@@ -80,7 +80,7 @@ words! {
     /// | `stage` | a replicated run in space, at the instant of its fact; without such a run, like `auto` |
     /// | `story` | the few steps of a replicated run that matter, a sentence each; without such a run, like `auto` |
     /// | `ring` | which node owns which part, what moved, and the followed key |
-    /// | `walk` | how the replicas of the followed key are found, magnified |
+    /// | `walk` | how the replicas of the followed key are found; with more than 24 tokens, as a close-up |
     /// | `owned` | the share of each node as a bar |
     /// | `moved` | the share that moved, compared with hash mod N |
     /// | `racks` | a row for each partition, under the nodes that hold its copies |

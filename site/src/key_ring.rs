@@ -3,7 +3,7 @@
 use minijinja::Value;
 use quorate_figures::{
     picture::{Palette, to_svg},
-    ring::ring_with_dots,
+    ring::{Centre, Layout, Options, Size},
     text::{list, name},
 };
 use quorate_model::{results::Run, util::NodeId, workload::KeyCloud};
@@ -49,8 +49,10 @@ impl KeyRing {
         list(&others.map(|id| name(&self.run, id)).collect::<Vec<_>>())
     }
 
-    pub(crate) fn picture(&self, centre: (&str, &str)) -> Value {
-        let ring = ring_with_dots(&self.run, &self.keys, centre, 400.0).with("role", "img");
+    pub(crate) fn picture(&self, (number, line): (&str, &str)) -> Value {
+        let options = Options { words: Some(Centre::new(number, line)), is_bare: true, ..Options::default() };
+        let layout = Layout::new(&self.run, options, Size { width: 400.0, height: 400.0 });
+        let ring = layout.picture(&self.run, Some(&self.keys)).with("role", "img");
         Value::from_safe_string(to_svg(&ring, Palette::Page))
     }
 }

@@ -233,7 +233,9 @@ fn a_typed_key_is_traced_in_text_and_picture() -> Outcome {
     field.type_keys("user:alice\u{e007}")?;
     let text = quorate_model::scenario::Text::new("user:alice").expect("a text");
     let state = edited(&State::open("v=1&s=ring"), Edit::set("pick", text.escaped()));
-    reader.shows(&state)?;
+    // A typed key is the headline, although a node has joined.
+    reader.says("h1", &format!("{}.", quorate_figures::ring::walk_title(state.run())))?;
+    reader.says(".centre .replicas", "user:alice")?;
     reader.says(".why", &quorate_figures::ring::why_text(state.run()))?;
     assert_ne!(reader.text(".walk")?, walk);
     reader.says(".exact", "75 73 65 72 3a 61 6c 69 63 65")?;

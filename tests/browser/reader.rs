@@ -10,10 +10,10 @@ use serde_json::json;
 /// A script that returns true if no part is loading, and no run or trials are being computed.
 const IS_IDLE: &str =
     "!document.querySelector('#app:not([aria-busy]) :is([aria-busy=true], .working progress)')";
-/// A script that returns true once the page has started and counted its keys. It doesn't wait for keys to be drawn if the ring is
-/// too small, no ring is shown, or there are no keys.
+/// A script that returns true once the page has started and counted its keys. It doesn't wait for the ring to have its keys if the
+/// window is small, no ring is shown, or there are no keys.
 const HAS_COUNTED: &str = "document.querySelector('#app:not([aria-busy]) .page h1') && (innerWidth < 900 || !document.querySelector('svg.ring') || \
-    document.querySelector('.ring .keys') || /keys=0|file=/.test(location.hash)) && \
+    document.querySelector('.ring.counted') || /keys=0|file=/.test(location.hash)) && \
     !/Counting/.test(document.querySelector('.second').textContent)";
 /// A script that waits until the page has updated the address, which it does on a 250 ms timer. Timers fire in order, so waiting
 /// for a later timer is reliable even on a busy machine.
@@ -251,11 +251,11 @@ impl Reader {
         self.rest()
     }
 
-    /// Fails unless the page shows this state. Compares the headline, the sentence below it, the middle of the ring and the
+    /// Fails unless the page shows this state. Compares the headline, the sentence below it, the title of the ring and the
     /// address.
     pub(crate) fn shows(&self, state: &State) -> Outcome {
         self.says("h1", &quorate_figures::ring::headline(state.run()))?;
-        self.says(".centre > :last-child text", &quorate_figures::ring::about_change(state.run()).number)?;
+        self.find(&format!("svg.ring[aria-label='{}']", quorate_figures::ring::ring_title(state.run())))?;
         self.rest()?;
         // Only the page has counted the keys, so that sentence is left out of both.
         let told = quorate_figures::ring::second(state.run(), None);

@@ -56,12 +56,13 @@ fn the_headline_names_every_node_that_has_a_named_key() {
 }
 
 #[test]
-fn two_rings_with_many_tokens_are_compared_by_bars() {
+fn a_compared_ring_with_many_tokens_has_bars() {
     let compared = |tokens: u32| {
         told(&format!("nodes: 6\nsetup:\n  tokens per node: 4\nsetup:\n  tokens per node: {tokens}"))
     };
-    has_all(&compared(256)[2], &["even share", "25.1%", "18.0%", "n6", "256 tokens per node"]);
-    assert!(!compared(8)[2].contains("even share"));
+    has_all(&compared(256)[2], &["25.1%", "18.0%", "n6", "256 tokens per node"]);
+    let bars = |tokens: u32| compared(tokens)[2].matches("class=\"solid\"").count();
+    assert_eq!([bars(256), bars(2)], [6, 0], "only a ring with more than 24 tokens has bars");
 }
 
 #[test]

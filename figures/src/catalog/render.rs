@@ -4,7 +4,7 @@ use crate::{
     queries,
     quorums::{matrix, sets},
     racks, ranges,
-    ring::{self, moved},
+    ring::{self, KeyRole, moved},
     stale_reads,
     timeline::{self, Heading, Height, Options, View, sequence},
     versions,
@@ -28,8 +28,7 @@ pub enum Picture {
     Auto,
     /// The hash ring: owners, the data that moved, and the followed key.
     Ring,
-    /// The followed key's walk around the ring, magnified. With few tokens the ring itself shows the walk, so the ring is drawn
-    /// instead.
+    /// The followed key's walk around the ring, as a close-up. With few tokens, the whole ring is drawn with the walk around it.
     Walk,
     /// Each node's share, as a bar chart.
     Owned,
@@ -130,12 +129,13 @@ pub fn render(run: &Run, picture: Picture, drawing: Drawing) -> String {
     // A cluster with fixed partitions has no ring, so fall back to another picture. An empty ring would wrongly say that all
     // nodes are down.
     let instead = || sequence_of_run(run, drawing).or_else(|| racks::racks(run, size.width));
-    let whole_ring = || {
+    let ring_with = |key: KeyRole| {
         (ring::ENTRY.check)(run)
             .err()
             .and_then(|_| instead())
-            .unwrap_or_else(|| ring::ring(run, Some(&keys(run)), None, size))
+            .unwrap_or_else(|| ring::ring(run, Some(&keys(run)), key, size))
     };
+    let whole_ring = || ring_with(if ring::is_about_key(run) { KeyRole::Subject } else { KeyRole::Aside });
     let drawn: Element = match picture {
         Picture::Auto if run.scenario().is_drawn_as_keys() => return render(run, Picture::Keys, drawing),
         Picture::Auto => {
@@ -151,6 +151,7 @@ pub fn render(run: &Run, picture: Picture, drawing: Drawing) -> String {
             None => return render(run, Picture::Auto, drawing),
         },
         Picture::Ring => whole_ring(),
+        Picture::Walk if ring::has_discs(run) => ring_with(KeyRole::Subject),
         Picture::Walk => ring::walk(run, size).unwrap_or_else(whole_ring),
         Picture::Owned => ring::ownership(run, Some(&keys(run)), None, size.width),
         Picture::Moved => moved(run, size.width).unwrap_or_else(whole_ring),

@@ -118,3 +118,23 @@ fn every_rule_with_a_control_has_it_in_the_view_of_its_protocol() {
         }
     }
 }
+
+#[test]
+fn each_picture_of_a_ring_draws_its_own_subject() {
+    let subjects = [
+        (Picture::Ring, "<title>Hash ring"),
+        (Picture::Walk, "class=\"copy\""),
+        (Picture::Owned, "<title>Who owns what"),
+        (Picture::Moved, "<title>How much data moved"),
+    ];
+    let drawing =
+        Drawing::new(crate::ring::Size { width: 680.0, height: 4_000.0 }, crate::picture::Palette::Light);
+    for address in ["v=1&s=quarter", "v=1&s=ring&keys=100"] {
+        let run = Run::new(parse(address).scenario);
+        let mut drawn = BTreeSet::new();
+        for (picture, subject) in subjects {
+            let svg = render(&run, picture, drawing);
+            assert!(svg.contains(subject) && drawn.insert(svg), "{picture:?} of {address}");
+        }
+    }
+}

@@ -160,4 +160,15 @@ mod tests {
         assert!(figure.control("vnode").is_err_and(|error| error.contains("there is no")));
         assert!(figure.pictures("keys", false).is_err() && figure.pictures("cake", false).is_err());
     }
+
+    #[test]
+    fn a_control_for_the_key_adds_the_key_to_the_ring() {
+        for address in ["v=1&s=quarter", "v=1&s=quarter&nodes0=4", "v=1&s=ring&keys=100"] {
+            let has_mark = |has_key: bool| {
+                let pictures = embedded(address, address).pictures(KEYS, has_key).unwrap();
+                pictures[0].descendants().iter().any(|mark| mark.part() == Some(crate::picture::Part::Key))
+            };
+            assert_eq!([has_mark(false), has_mark(true)], [false, true], "{address}");
+        }
+    }
 }

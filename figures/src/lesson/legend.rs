@@ -1,39 +1,41 @@
 //! The legend below a figure's pictures. It explains only the marks that appear in them. It is text, so it wraps on a phone and
 //! needs no script. Rack and quorum pictures have their own legends.
 
-use super::{Scene, picture::RINGS_WITH_KEY};
+use super::Scene;
 use crate::{
-    picture::{Element, Paint, Path, key_list},
-    ring::{Geometry, copy_disc},
+    picture::{Element, Paint, key_list},
+    ring::{self, KeyRole, copy_badge, key_dot},
 };
 
-/// The legend for a ring. `has_key` is true if the ring shows the path of the followed key.
-pub(super) fn of_ring(scene: &Scene, has_key: bool) -> Element {
-    let band = |y: f64, height: f64, paint| Element::rect((0.0, y), (28.0, height)).with("fill", paint);
-    let first = scene.scenario().now().live().next();
-    let hue = |id| scene.marks(id).0;
-    let owned = band(-6.0, 12.0, first.map_or(Paint::Edge, hue));
-    let mut entries = vec![(owned, 28.0, "keys, in the colour of their server".to_owned())];
-    let moved = scene.run().movement().ranges.first().filter(|_| scene.moved_keys() > 0);
-    if let Some(range) = moved {
-        let (old, new) = (hue(range.from), hue(range.to));
-        let ring = || band(-4.0, 8.0, Paint::Line);
-        let outside = Element::group().child(ring()).child(band(-10.0, 5.0, new));
-        let inside = Element::group().child(ring()).child(band(5.0, 5.0, old));
-        entries.push((outside, 28.0, "outside: these keys moved".into()));
-        entries.push((inside, 28.0, "inside: the server that had them before".into()));
+pub(super) fn of_ring(scene: &Scene, key: KeyRole) -> Element {
+    let run = scene.run();
+    let hue = run.scenario().now().live().next().map_or(Paint::Edge, |id| scene.marks(id).0);
+    let dot = |radius: f64, paint: Paint| Element::disc((5.0, 0.0), radius).with("fill", paint.edge());
+    let mut entries = Vec::new();
+    if key != KeyRole::Subject && ring::has_discs(run) {
+        entries.push((
+            dot(2.5, hue).with("opacity", "0.5"),
+            10.0,
+            "a key, in the colour of its server".to_owned(),
+        ));
+        let moved =
+            run.movement().ranges.first().filter(|_| ring::shows_change(run) && scene.moved_keys() > 0);
+        entries
+            .extend(moved.map(|range| (dot(3.5, scene.marks(range.to).0), 10.0, "a key that moved".into())));
+    } else if key != KeyRole::Subject {
+        let thread = Element::line((0.0, 0.0), (22.0, 0.0), Paint::Edge, 1.0);
+        let slice = Element::rect((22.0, -7.0), (5.0, 14.0)).with("fill", Paint::Soft);
+        entries.push((
+            Element::group().child(thread).child(slice),
+            28.0,
+            "a slice of the server in the middle".into(),
+        ));
     }
-    if has_key {
-        let diamond =
-            Path::default().to((0.0, 0.0)).line((7.0, -7.0)).line((14.0, 0.0)).line((7.0, 7.0)).close();
-        let text = format!("{}, and its way to the next server", scene.scenario().pick());
-        entries.push((Element::path(diamond.0, Paint::Ink), 14.0, text));
-        // A single copy has no number.
-        if scene.run().followed().walk.len() > 1 && Geometry::new(scene.run(), RINGS_WITH_KEY[0].1).has_discs
-        {
-            let text = "the first server that stores the key";
-            entries.push((copy_disc((13.0, 0.0), 1), 26.0, text.into()));
-        }
+    if key != KeyRole::Hidden {
+        entries.push((key_dot((7.0, 0.0), 6.0), 14.0, scene.scenario().pick().to_string()));
+    }
+    if key == KeyRole::Subject || key == KeyRole::Aside && !ring::has_discs(run) {
+        entries.push((copy_badge((11.0, 0.0), 10.0, 1), 22.0, "the first server that stores the key".into()));
     }
     key_list(entries)
 }

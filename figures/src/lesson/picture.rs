@@ -7,9 +7,9 @@ use super::{
     ranges::ranges,
 };
 use crate::{
-    picture::{Element, Node, Paint, measure::wrapped},
+    picture::{Element, Node, Paint},
     quorums::sets,
-    ring::{self, Size},
+    ring::{self, Centre, Change, KeyRole, Layout, Size},
     story::{self, Pins},
     text::{counted, span},
     timeline::{self, DiagramLayout, Options, player::Playback},
@@ -20,10 +20,9 @@ use quorate_model::{scenario::Pane, util::NodeId};
 pub(super) const WIDE: f64 = 600.0;
 pub(super) const NARROW: f64 = 296.0;
 const RING: f64 = 360.0;
-/// The sizes of a ring that shows a key's name, which needs extra width.
-pub(super) const RINGS_WITH_KEY: [(&str, Size); 2] = [
-    ("ring wide", Size { width: 400.0, height: 390.0 }),
-    ("ring narrow", Size { width: NARROW, height: 320.0 }),
+const RINGS: [(&str, Size); 2] = [
+    ("ring wide", Size { width: RING, height: 390.0 }),
+    ("ring narrow", Size { width: NARROW, height: 340.0 }),
 ];
 /// The width of the bars next to a ring.
 const BARS: f64 = 230.0;
@@ -114,7 +113,7 @@ pub(super) fn pictures(scene: &Scene, wish: &Wish<'_>) -> Vec<Element> {
 pub(super) fn legend(scene: &Scene, wish: &Wish<'_>) -> Option<Element> {
     match scene.view()?.pane {
         Pane::Ring if wish.picture.is_none() && scene.run().modulo().is_none() => {
-            Some(legend::of_ring(scene, wish.has_key))
+            Some(legend::of_ring(scene, key_role(scene, wish.has_key)))
         }
         Pane::Time if wish.picture.is_none() => (scene.toolkit.legend)(scene),
         _ => None,
@@ -237,39 +236,30 @@ pub(super) fn sequences(scene: &Scene, width: f64, has_upkeep: bool) -> Vec<Elem
     lanes.chunks(columns).map(|shown| timeline::sequence(shown, window, &options, width)).collect()
 }
 
+/// The ring without the shares, which the bars next to it have. It shows the key's walk, unless the figure is about a change.
 fn rings(scene: &Scene, wish: &Wish<'_>) -> Vec<Element> {
-    match scene.results.keys.as_deref().filter(|_| !wish.has_key) {
-        Some(keys) => {
-            let ring = ring::ring_alone(scene.run(), keys, split(&wish.centre), RING);
-            vec![labelled(ring, "ring")]
-        }
-        None => RINGS_WITH_KEY
-            .into_iter()
-            .map(|(class, size)| labelled(ring_with_key(scene, &wish.centre, size), class))
-            .collect(),
-    }
+    let (run, (large, small)) = (scene.run(), split(&wish.centre));
+    let key = key_role(scene, wish.has_key);
+    let options = ring::Options {
+        key,
+        words: Some(Centre::new(large, small)),
+        is_bare: true,
+        ..ring::Options::default()
+    };
+    let draw = |(class, size): (&'static str, Size)| {
+        labelled(Layout::new(run, options.clone(), size).picture(run, scene.results.keys.as_deref()), class)
+    };
+    RINGS.into_iter().map(draw).collect()
 }
 
-fn ring_with_key(scene: &Scene, centre: &str, size: Size) -> Element {
-    let run = scene.run();
-    let (large, small) = split(centre);
-    let layers = ring::static_layers(run, scene.results.keys.as_deref(), size);
-    let (x, y) = layers.geometry.centre;
-    let lines = wrapped(small, 15.0, false, layers.geometry.taken.0 * 1.7);
-    // Text with more lines starts higher up, because the ring narrows towards the bottom.
-    let y = y - 7.0 * lines.len().saturating_sub(1) as f64;
-    let line = |(at, line): (usize, String)| {
-        Element::text(x, y + 24.0 + 18.0 * at as f64, line).with("font-size", "15")
-    };
-    let size = if large.len() > 5 { "28" } else { "46" };
-    let centre = Element::group()
-        .with("text-anchor", "middle")
-        .with("fill", Paint::Ink)
-        .child(Element::text(x, y + 2.0, large).with("font-size", size).with("font-weight", "700"))
-        .children(lines.into_iter().enumerate().map(line));
-    Element::svg(layers.geometry.size, ring::ring_title(run), ring::ring_description(run))
-        .child(layers.layers)
-        .child(centre)
+fn key_role(scene: &Scene, has_key: bool) -> KeyRole {
+    match has_key {
+        false => KeyRole::Hidden,
+        true if ring::is_about_key(scene.run()) || Change::of(scene.run()) == Change::None => {
+            KeyRole::Subject
+        }
+        true => KeyRole::Aside,
+    }
 }
 
 /// Splits a text into its first word or list, which is drawn large, and the rest. For example: "A, B, C" and "share 1,000 keys".

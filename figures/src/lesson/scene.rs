@@ -114,7 +114,7 @@ impl Scene {
 
     /// A node's hue in all pictures of the scene, and the `Part` that identifies the node.
     pub(super) fn marks(&self, id: NodeId) -> (Paint, Part) {
-        (ring::hue(self.run(), id).unwrap_or(Paint::Edge), Part::node(id))
+        (ring::hue(self.run(), id), Part::node(id))
     }
 
     /// Finds the node that a lesson refers to by name or id.

@@ -159,9 +159,9 @@ fn a_legend_explains_only_what_the_picture_has() {
     assert!(order.contains("<span>request</span>"));
     assert!(!order.contains("<span>lost message</span>") && !order.contains("<span>follower</span>"));
     let ring = figure(JOIN).unwrap();
-    assert!(ring.html().contains("<span>outside: these keys moved</span>"));
+    assert!(ring.html().contains("<span>a key that moved</span>"));
     let still = figure("scenario: v=1&s=quarter&nodes=3&nodes0=3&rf=1\nheadline: A").unwrap().html();
-    assert!(still.contains("class=\"legend\"") && !still.contains("these keys moved"));
+    assert!(still.contains("class=\"legend\"") && !still.contains("that moved"));
 }
 
 #[test]

@@ -83,6 +83,8 @@ golden! {
     "hash-mod-n-narrow" "v=1&s=quarter&scheme=mod&nodes=10&nodes0=9&tokens=none" Ring 328.0 Dark,
     "four-each" "v=1&s=four-each" Ring 744.0 Light,
     "four-each-narrow" "v=1&s=four-each" Ring 328.0 Light,
+    "four-each-key" "v=1&s=four-each&pick=user-3A7" Ring 744.0 Light,
+    "four-each-key-narrow" "v=1&s=four-each&pick=user-3A7" Ring 328.0 Dark,
     "node-down" "v=1&s=node-down" Ring 744.0 Light,
     "node-down-owned" "v=1&s=node-down" Owned 328.0 Light,
     "twelve" "v=1&s=twelve" Ring 744.0 Light,

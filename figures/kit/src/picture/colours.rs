@@ -16,9 +16,9 @@ pub enum Paint {
     Card,
     /// Text, and the followed key with its path around the ring.
     Ink,
-    /// Secondary text, and the hash mod N result in comparisons with the ring.
+    /// Secondary text.
     Soft,
-    /// Borders, and ranges on the ring whose node has no hue.
+    /// Borders.
     Edge,
     /// Hairlines, and marks that are dimmed.
     Line,
@@ -155,11 +155,6 @@ impl Paint {
 
 const fn hue_number(id: NodeId) -> u8 {
     (id.0.saturating_sub(1) % 6) as u8 + 1
-}
-
-/// True if a node is drawn with a slit. There are only six hues, so the slit distinguishes nodes 7–12 from nodes 1–6.
-pub const fn has_slit(id: NodeId) -> bool {
-    id.0.saturating_sub(1) % 12 >= 6
 }
 
 #[cfg(test)]

@@ -17,7 +17,7 @@ mod part;
 mod room;
 mod svg;
 
-pub use colours::{Paint, Palette, has_slit};
+pub use colours::{Paint, Palette};
 pub use element::{Element, FONT, MONO, Node, Path, Value, px, view_box};
 pub use html::to_html;
 pub use key_list::key_list;

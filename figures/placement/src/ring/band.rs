@@ -1,195 +1,164 @@
-//! Draws ranges as paths: one path per owner and layer, however many ranges there are.
+//! Draws the slices of the ring. All slices of one colour share a path.
 
-use super::{emphasis::Hues, geometry::Geometry};
-use crate::picture::{Element, Paint, Path, has_slit};
+use super::{
+    Layout,
+    emphasis::Hues,
+    geometry::{Geometry, stretch},
+    marks::edged,
+};
+use crate::picture::{Element, Paint, Path};
+use quorate_kit::shapes::{self, dashed, faded, outlined};
 use quorate_model::{
     partition::Ring,
     results::Run,
-    util::{Count, IdMap, NodeId, Point},
+    util::{Count, NodeId},
 };
 
-/// If there are more ranges per pixel than this, they are grouped instead of drawn one by one.
-const MAX_RANGES_PER_PIXEL: f64 = 2.0;
-/// The minimum width of a piece of the ring. Anything narrower would be invisible.
-const MIN_PIECE_PX: f64 = 0.75;
+/// With more slices than this, their threads would fill the ring.
+const MAX_THREADS: usize = 300;
+/// A node with more tokens than this has its closest slices drawn as one, so that it has no more than this.
+const MAX_SLICES: usize = 2_048;
+/// The opacity of slices that the picture is not about.
+const PALE: f64 = 0.38;
 
-/// A piece of the ring and its owner. Angles are in turns, and `to` can exceed 1 if the piece passes the top.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Piece {
-    pub(super) from: f64,
-    pub(super) to: f64,
-    pub(super) node: NodeId,
+/// A stretch of the ring in turns, and the node that owns it. `to` is above 1 if it passes hash 0.
+#[derive(Clone, Copy)]
+pub(super) struct Slice {
+    from: f64,
+    to: f64,
+    node: NodeId,
 }
 
-impl Piece {
-    fn of(start: Point, end: Point, node: NodeId) -> Self {
-        let (from, to) = (start.turn(), end.turn());
-        Piece { from, to: if start >= end { to + 1.0 } else { to }, node }
+impl Slice {
+    /// The slice that ends at the token with this index.
+    pub(super) fn of(ring: &Ring, at: usize) -> Self {
+        let (from, to) = stretch(ring.token(ring.previous(at)), ring.token(at));
+        // If several tokens are equal, only the first has a slice.
+        let to = if ring.range_len(at) == Count::ZERO { from } else { to };
+        Slice { from, to, node: ring.node_at(at) }
+    }
+
+    pub(super) fn middle(self) -> f64 {
+        f64::midpoint(self.from, self.to)
+    }
+
+    pub(super) fn length(self) -> f64 {
+        self.to - self.from
     }
 }
 
-/// Draws the ring's main band, which shows the current owner of each range.
-pub(super) fn band(run: &Run, geometry: &Geometry, hues: Hues) -> Element {
-    let ring = run.ring();
-    let layer = Element::group();
+pub(super) fn token_count(ring: &Ring, id: NodeId) -> usize {
+    ring.ring_nodes().iter().find(|node| node.id == id).map_or(0, |node| node.tokens.len())
+}
+
+/// A path for each pastel.
+#[derive(Default)]
+pub(super) struct Pastels([Path; 6]);
+
+impl Pastels {
+    /// Takes out the path of a pastel, which is numbered from 1.
+    pub(super) fn take(&mut self, number: u8) -> Path {
+        core::mem::take(&mut self.0[usize::from(number) - 1])
+    }
+
+    pub(super) fn put(&mut self, number: u8, path: Path) {
+        self.0[usize::from(number) - 1] = path;
+    }
+
+    pub(super) fn draw(self, draw: &dyn Fn(Path, Paint) -> Element) -> Element {
+        let mut layer = Element::group();
+        for (number, path) in (1..).zip(self.0) {
+            if !path.0.is_empty() {
+                layer = layer.child(draw(path, Paint::Value(number)));
+            }
+        }
+        layer
+    }
+}
+
+fn sectors(slices: &[Slice], geometry: &Geometry, hues: Hues) -> Pastels {
+    let mut pastels = Pastels::default();
+    for slice in slices.iter().filter(|slice| slice.length() > 0.0) {
+        let number = hues.number(slice.node);
+        let path = geometry.sector(pastels.take(number), geometry.band, slice.from, slice.to);
+        pastels.put(number, path);
+    }
+    pastels
+}
+
+/// The band without any slices.
+fn hoop(geometry: &Geometry, edge: Paint) -> Element {
+    let path = geometry.sector(Path::default(), geometry.band, 0.0, 1.0);
+    outlined(Element::path(path.0, Paint::Card), edge, 1.2).with("class", "hoop")
+}
+
+/// Every slice in the pastel of its owner. If the picture is about a key, only the key's slice is strong.
+pub(super) fn all_slices(run: &Run, layout: &Layout) -> Element {
+    let (ring, geometry) = (run.ring(), &layout.geometry);
     if ring.is_empty() {
-        let hoop = geometry.sector(Path::default(), geometry.band, 0.0, 1.0);
-        return layer.child(
-            Element::path(hoop.0, Paint::None).with("stroke", Paint::Edge).with("stroke-dasharray", "4 4"),
-        );
+        return dashed(hoop(geometry, Paint::Edge), Some("4 4"));
     }
-    if hues.is_for_all() {
-        return layer.children(node_paths(&pieces_of(ring, geometry), geometry, geometry.band, hues));
-    }
-    if ring.len() as f64 > geometry.circumference() / 3.0 {
-        return layer
-            .child(Element::path(geometry.sector(Path::default(), geometry.band, 0.0, 1.0).0, Paint::Edge));
-    }
-    layer.children(alternate_greys(&pieces_of(ring, geometry), geometry, hues))
-}
-
-/// The ranges that moved, drawn inside the band in the old owner's hue and outside it in the new owner's hue.
-pub(super) fn change(run: &Run, geometry: &Geometry, hues: Hues) -> [Element; 2] {
-    let ranges = &run.movement().ranges;
-    let pieces = |node: fn(&quorate_model::partition::movement::MovedRange<NodeId>) -> NodeId| {
-        let pieces = ranges.iter().map(|range| Piece::of(range.start, range.end, node(range)));
-        let pieces = if ranges.len() as f64 > geometry.circumference() * MAX_RANGES_PER_PIXEL {
-            group_by_pixel(pieces, geometry)
-        } else {
-            pieces.collect()
-        };
-        widen(pieces, geometry)
+    let slices: Vec<Slice> = (0..ring.len()).map(|at| Slice::of(ring, at)).collect();
+    let draw = |slices: &[Slice]| {
+        sectors(slices, geometry, layout.hues).draw(&|path, hue| edged(Element::path(path.0, hue), hue))
     };
-    let layer = |name, pieces: &[Piece], radii| {
-        Element::group().with("class", name).children(node_paths(pieces, geometry, radii, hues))
+    let layer = Element::group().child(hoop(geometry, Paint::None));
+    let all = draw(&slices).with("class", "slices");
+    if !layout.is_about_key() {
+        return layer.child(all);
+    }
+    let home = ring.successor(run.followed().value.point());
+    layer.child(faded(all, PALE)).child(draw(&slices[home..=home]))
+}
+
+/// The slices of a node. If it is no longer on the ring, the slices that it had, each with its new owner.
+fn slices_of(run: &Run, id: NodeId) -> Vec<Slice> {
+    let (ring, mut slices) = (run.ring(), Vec::<Slice>::new());
+    let gap = if token_count(ring, id) > MAX_SLICES { 1.0 / MAX_SLICES as f64 } else { f64::EPSILON };
+    let mut add = |slice: Slice| match slices.last_mut() {
+        _ if slice.length() <= 0.0 => {}
+        Some(last) if last.node == slice.node && (slice.from - last.to).abs() < gap => last.to = slice.to,
+        _ => slices.push(slice),
     };
-    [
-        layer("taken", &pieces(|range| range.from), geometry.taken),
-        layer("moved", &pieces(|range| range.to), geometry.moved),
-    ]
-}
-
-/// The ranges of one node, drawn when that node is selected.
-pub(super) fn ranges_of(ring: &Ring, id: NodeId, geometry: &Geometry, paint: Paint) -> Element {
-    let tokens = ring.ring_nodes().iter().find(|node| node.id == id).map(|node| node.tokens.iter());
-    let path = tokens.into_iter().flatten().fold(Path::default(), |path, token| {
-        let at = ring.successor(*token);
-        // If several tokens are equal, only the first has a range.
-        if ring.node_at(at) != id {
-            return path;
-        }
-        let piece = Piece::of(ring.token(ring.previous(at)), *token, id);
-        geometry.sector(path, geometry.band, piece.from, piece.to)
-    });
-    Element::path(path.0, paint)
-}
-
-/// All ranges of a ring. Adjacent ranges with the same owner are merged. If there are too many, they are grouped by pixel.
-fn pieces_of(ring: &Ring, geometry: &Geometry) -> Vec<Piece> {
-    let all = (0..ring.len()).filter(|at| {
-        ring.len() == 1
-            || ring.token(*at) != ring.token(ring.previous(*at))
-            || ring.range_len(*at) != Count::ZERO
-    });
-    let pieces = all.map(|at| Piece::of(ring.token(ring.previous(at)), ring.token(at), ring.node_at(at)));
-    if ring.len() as f64 > geometry.circumference() * MAX_RANGES_PER_PIXEL {
-        group_by_pixel(pieces, geometry)
+    if token_count(ring, id) > 0 {
+        (0..ring.len()).filter(|at| ring.node_at(*at) == id).for_each(|at| add(Slice::of(ring, at)));
     } else {
-        join_neighbours(pieces)
+        for range in run.movement().ranges.iter().filter(|range| range.from == id) {
+            let (from, to) = stretch(range.start, range.end);
+            add(Slice { from, to, node: range.to });
+        }
     }
+    slices
 }
 
-fn join_neighbours(pieces: impl Iterator<Item = Piece>) -> Vec<Piece> {
-    let mut joined: Vec<Piece> = Vec::new();
-    for piece in pieces {
-        match joined.last_mut() {
-            Some(last) if last.node == piece.node && (last.to - piece.from).abs() < 1e-12 => {
-                last.to = piece.to;
-            }
-            _ => joined.push(piece),
-        }
-    }
-    joined
+/// Only the chosen node's slices have a colour. A thread ties each to the disc in the middle, if there is a `hub` with that radius.
+pub(super) fn chosen_slices(run: &Run, geometry: &Geometry, hues: Hues, hub: Option<f64>) -> Element {
+    let layer = Element::group().child(hoop(geometry, Paint::Line));
+    let Some(id) = hues.chosen else { return layer };
+    let slices = slices_of(run, id);
+    let threads = hub.filter(|_| slices.len() <= MAX_THREADS).map(|hub| {
+        let thread = |path: Path, slice: &Slice| {
+            path.to(geometry.at(slice.middle(), geometry.band.0)).line(geometry.at(slice.middle(), hub))
+        };
+        let threads = shapes::line(slices.iter().fold(Path::default(), thread), hues.paint(id).edge(), 0.7);
+        faded(threads, if slices.len() > 200 { 0.24 } else { 0.34 }).with("class", "threads")
+    });
+    // The outline keeps a slice visible that is narrower than a pixel.
+    let draw = |path: Path, hue: Paint| outlined(Element::path(path.0, hue.edge()), hue.edge(), 0.3);
+    layer.children(threads).child(sectors(&slices, geometry, hues).draw(&draw).with("class", "slices"))
 }
 
-/// Assigns each half pixel of the ring to the node that owns most of it.
-fn group_by_pixel(pieces: impl Iterator<Item = Piece>, geometry: &Geometry) -> Vec<Piece> {
-    let bins = (geometry.circumference() * 2.0) as usize;
-    let mut most: Vec<Option<(f64, NodeId)>> = vec![None; bins];
-    let mut offer = |from: f64, to: f64, node: NodeId| {
-        let (first, last) = ((from * bins as f64) as usize, (to * bins as f64) as usize);
-        for (bin, most) in most.iter_mut().enumerate().take(last + 1).skip(first) {
-            let (start, end) = (bin as f64 / bins as f64, (bin + 1) as f64 / bins as f64);
-            let here = to.min(end) - from.max(start);
-            match most {
-                Some((there, owner)) if *owner == node => *there += here,
-                Some((there, _)) if *there >= here => {}
-                _ => *most = Some((here, node)),
-            }
-        }
-    };
-    for piece in pieces {
-        offer(piece.from, piece.to.min(1.0), piece.node);
-        if piece.to > 1.0 {
-            offer(0.0, piece.to - 1.0, piece.node);
-        }
-    }
-    let bin = |bin: usize| bin as f64 / bins as f64;
-    join_neighbours(
-        most.into_iter()
-            .enumerate()
-            .filter_map(|(at, most)| most.map(|(_, node)| Piece { from: bin(at), to: bin(at + 1), node })),
-    )
+/// A frame around a stretch of the band. It is wide enough to see, however short the stretch is.
+pub(super) fn frame(path: Path, geometry: &Geometry, (from, to): (f64, f64)) -> Path {
+    const NARROWEST: f64 = 7.0;
+    let lack = (NARROWEST / geometry.circumference() - (to - from)).max(0.0) / 2.0;
+    geometry.sector(path, (geometry.band.0 - 3.0, geometry.band.1 + 3.0), from - lack, to + lack)
 }
 
-/// Widens pieces that would be too narrow to see. The text still reports the exact share.
-fn widen(pieces: Vec<Piece>, geometry: &Geometry) -> Vec<Piece> {
-    let least = MIN_PIECE_PX / geometry.circumference();
-    let widen = |piece: Piece| {
-        let lack = (least - (piece.to - piece.from)).max(0.0) / 2.0;
-        Piece { from: piece.from - lack, to: piece.to + lack, ..piece }
-    };
-    pieces.into_iter().map(widen).collect()
-}
-
-/// One path for each node. Nodes 7 to 12 also get a slit along the middle.
-fn node_paths(pieces: &[Piece], geometry: &Geometry, radii: (f64, f64), hues: Hues) -> Vec<Element> {
-    let mut paths: IdMap<(Path, Path)> = IdMap::default();
-    let (third, fifth) = ((radii.0 * 3.0 + radii.1 * 2.0) / 5.0, (radii.0 * 2.0 + radii.1 * 3.0) / 5.0);
-    for piece in pieces {
-        let whose = if hues.hue(piece.node).is_some() { piece.node } else { NodeId(0) };
-        let (path, slit) = paths.get_or_default(whose);
-        *path = geometry.sector(core::mem::take(path), radii, piece.from, piece.to);
-        if hues.is_for_all() && has_slit(piece.node) {
-            *slit = geometry.sector(core::mem::take(slit), (third, fifth), piece.from, piece.to);
-        }
-    }
-    let mut layer = Vec::new();
-    for (node, (path, slit)) in paths.iter() {
-        layer.push(Element::path(path.0.clone(), hues.paint(node)));
-        if !slit.0.is_empty() {
-            layer.push(Element::path(slit.0.clone(), Paint::Paper));
-        }
-    }
-    layer
-}
-
-/// Draws ranges that have no hue in two alternating greys, so that neighbours can be told apart.
-fn alternate_greys(pieces: &[Piece], geometry: &Geometry, hues: Hues) -> Vec<Element> {
-    let (mut greys, mut hued) = ([Path::default(), Path::default()], Vec::new());
-    for (at, piece) in pieces.iter().enumerate() {
-        if let Some(hue) = hues.hue(piece.node) {
-            hued.push(Element::path(
-                geometry.sector(Path::default(), geometry.band, piece.from, piece.to).0,
-                hue,
-            ));
-        } else {
-            let grey = &mut greys[at % 2];
-            *grey = geometry.sector(core::mem::take(grey), geometry.band, piece.from, piece.to);
-        }
-    }
-    let [dark, light] = greys;
-    let mut layer = vec![Element::path(dark.0, Paint::Edge), Element::path(light.0, Paint::Line)];
-    layer.extend(hued);
-    layer
+/// Frames the slice that ends at a token or, without one, all slices of a node.
+pub(super) fn outline(run: &Run, geometry: &Geometry, id: NodeId, token: Option<usize>) -> Element {
+    let slices = token.map_or_else(|| slices_of(run, id), |at| vec![Slice::of(run.ring(), at)]);
+    let path =
+        slices.iter().fold(Path::default(), |path, slice| frame(path, geometry, (slice.from, slice.to)));
+    shapes::line(path, Paint::Ink, 2.0).with("stroke-linejoin", "round")
 }

@@ -1,90 +1,157 @@
-//! Draws the text in the middle of the ring. It describes the last change, or the part under the pointer. Pointing at a node also
-//! greys out the ranges of all other nodes.
+//! Draws everything that changes when the reader points at a node or a slice: the middle of the ring and, with many tokens, the
+//! slices. This layer is below the others.
 
-use super::{band, emphasis::Hues, geometry::Geometry};
-use crate::picture::{Element, Paint, Part, Path};
+use super::{
+    Centre, Layout, band, caption,
+    emphasis::{Hues, shows_change},
+    geometry::between,
+    marks::{self, Discs, excerpt, size_for, strong},
+};
+use crate::{
+    picture::{Element, Paint, Part, measure::wrapped, text_width},
+    text::{counted, mark, name},
+};
+use quorate_kit::shapes::{self, Look, SMALL, faded, halo, pill};
 use quorate_model::{
     results::Run,
     util::{NodeId, Unit},
+    workload::KeyCloud,
 };
 
-pub fn centre(run: &Run, lit: Option<Part>, geometry: &Geometry) -> Element {
-    let range = match lit {
-        Some(Part::Range(at)) if (at as usize) < run.ring().len() => Some(at as usize),
-        _ => None,
-    };
-    let node = match lit {
-        Some(Part::Unit(Unit::Node(id))) => Some(id),
-        _ => range.map(|at| run.ring().node_at(at)),
-    };
-    let layer = Element::group().with("class", "centre");
-    match node {
-        Some(id) => layer
-            .child(spotlight(run, id, range, geometry))
-            .child(centre_text(&crate::ring::about_node(run, id, range), geometry)),
-        None => layer.child(centre_text(&crate::ring::about_change(run), geometry)),
+/// The width and the height that the words in the middle may fill.
+pub(super) fn room(layout: &Layout) -> (f64, f64) {
+    (1.6 * layout.hollow(), 1.2 * layout.hollow())
+}
+
+/// The radius of the disc in the middle of a ring with many tokens.
+pub(super) fn hub_radius(layout: &Layout) -> f64 {
+    between(40.0, 0.27 * layout.geometry.band.1, 64.0).min(layout.geometry.band.0 - 4.0)
+}
+
+impl Layout {
+    /// `lit` is the part under the pointer.
+    pub fn centre(&self, run: &Run, keys: Option<&KeyCloud>, lit: Option<Part>) -> Element {
+        let token = match lit {
+            Some(Part::Range(at)) if (at as usize) < run.ring().len() => Some(at as usize),
+            _ => None,
+        };
+        let node = match lit {
+            Some(Part::Unit(Unit::Node(id))) => Some(id),
+            _ => token.map(|at| run.ring().node_at(at)),
+        };
+        let mut layer = Element::group().with("class", "centre");
+        if !self.has_discs {
+            let hub = hub_radius(self);
+            let has_hub = node.is_some() || !self.is_about_key();
+            let hues = self.hues.choosing(node);
+            let slices = band::chosen_slices(run, &self.geometry, hues, has_hub.then_some(hub));
+            layer = layer.child(faded(slices, if has_hub { 1.0 } else { 0.5 }));
+            if let Some(id) = hues.chosen.filter(|_| has_hub) {
+                let outline = token.map(|_| band::outline(run, &self.geometry, id, token));
+                return layer.children(outline).child(self.hub(run, hues, (id, token), hub));
+            }
+        }
+        match (node, &self.options.words) {
+            (Some(id), _) => layer
+                .child(band::outline(run, &self.geometry, id, token))
+                .child(self.words(&caption::about_node(run, id, token), Paint::Ink)),
+            (None, None) if self.is_about_key() => layer.child(self.replicas(run)),
+            (None, Some(words)) => layer.child(self.words(words, self.number_paint(run))),
+            (None, None) => {
+                layer.child(self.words(&caption::about_change(run, keys), self.number_paint(run)))
+            }
+        }
     }
-}
 
-/// The band with the ranges of one node in colour and the others in grey.
-fn spotlight(run: &Run, id: NodeId, range: Option<usize>, geometry: &Geometry) -> Element {
-    let hue = Hues::of(run).hue(id).unwrap_or(Paint::Value(1));
-    let hoop = geometry.sector(Path::default(), geometry.band, 0.0, 1.0);
-    let mut layer = Element::group().child(Element::path(hoop.0, Paint::Line)).child(band::ranges_of(
-        run.ring(),
-        id,
-        geometry,
-        hue,
-    ));
-    if let Some(at) = range {
-        let (from, to) = (run.ring().token(run.ring().previous(at)).turn(), run.ring().token(at).turn());
-        let to = if to <= from { to + 1.0 } else { to };
-        // Widen the outline of a very narrow range, so that it stays visible.
-        let lack = (6.0 / geometry.circumference() - (to - from)).max(0.0) / 2.0;
-        let radii = (geometry.band.0 - 3.0, geometry.band.1 + 3.0);
-        let outline = geometry.sector(Path::default(), radii, from - lack, to + lack);
-        layer = layer.child(
-            Element::path(outline.0, Paint::None).with("stroke", Paint::Ink).with("stroke-width", "2.5"),
-        );
+    /// A number about keys that all went to one node has the colour of their dots.
+    fn number_paint(&self, run: &Run) -> Paint {
+        let heir = super::headline::only(run.movement().ranges.iter().map(|range| range.to));
+        heir.filter(|_| shows_change(run)).map_or(Paint::Ink, |id| self.hues.paint(id).edge())
     }
-    if geometry.has_discs { layer.child(super::nodes::discs(run, geometry)) } else { layer }
-}
 
-/// Draws a number with a caption below it, large enough to read when the picture is shrunk to fit a phone.
-pub(super) fn large_text(number: &str, line: &str, geometry: &Geometry) -> Element {
-    let (x, y) = geometry.centre;
-    let radius = geometry.taken.0;
-    let text = |down: f64, size: f64, text: &str| {
-        Element::text(x, y + down * radius, text).with("font-size", size * radius)
-    };
-    Element::group()
-        .with("text-anchor", "middle")
-        .with("fill", Paint::Ink)
-        .child(text(0.08, 0.46, number).with("font-weight", "700"))
-        .child(text(0.29, 0.145, line))
-}
+    /// A large number with lines below it. Lines that don't fit are left out.
+    fn words(&self, Centre { number, lines }: &Centre, paint: Paint) -> Element {
+        let ((x, y), (width, height)) = (self.geometry.centre, room(self));
+        let small = libm::floor(0.115 * self.hollow()).clamp(SMALL, 20.0);
+        let (large, pitch) = (size_for(number, 0.92 * width, 0.54 * self.hollow()), 1.25 * small);
+        let mut rows: Vec<(String, bool)> = Vec::new();
+        for (at, line) in lines.iter().enumerate() {
+            let pieces = wrapped(line, small, at == 0, width);
+            let is_whole = pieces.iter().all(|piece| !piece.ends_with('…'));
+            if !is_whole || large + pitch * (rows.len() + pieces.len()) as f64 > height {
+                break;
+            }
+            for piece in pieces {
+                rows.push((piece, at == 0));
+            }
+        }
+        let top = y - f64::midpoint(large, pitch * rows.len() as f64);
+        let mut layer = Element::group()
+            .child(strong((x, top + 0.46 * large), number, large, paint).with("class", "large"));
+        for (at, (row, is_first)) in rows.iter().enumerate() {
+            let centre = (x, top + large + pitch * (at as f64 + 0.5));
+            layer = layer.child(if *is_first {
+                strong(centre, row, small, Paint::Ink)
+            } else {
+                shapes::text(centre, row, small, Paint::Soft)
+            });
+        }
+        layer
+    }
 
-fn centre_text(centre: &crate::ring::Centre, geometry: &Geometry) -> Element {
-    let (x, y) = geometry.centre;
-    let radius = geometry.taken.0 - 8.0;
-    let scale = (geometry.taken.0 / 201.0).clamp(0.5, 1.0);
-    // A digit's width is about 0.6 times the font size. Let the number fill up to 80% of the available width.
-    let digits = centre.number.chars().count().max(3) as f64;
-    let size = (radius * 1.6 / (digits * 0.6)).clamp(20.0, 60.0);
-    let number = Element::text(x, y - 5.0 * scale, centre.number.clone())
-        .with("font-size", size)
-        .with("font-weight", "700");
-    let step = f64::max(24.0 * scale, 17.0);
-    let line = |(at, (plain, strong)): (usize, &(String, String))| {
-        let down = f64::max(28.0 * scale, 19.0) + step * at as f64;
-        let letters = (plain.chars().count() + strong.chars().count()) as f64;
-        let space = 2.0 * libm::sqrt(f64::max(radius * radius - down * down, 0.0));
-        let size = f64::max(16.0 * scale, 13.0);
-        let strong = Element::new("tspan").with("font-weight", "700").with_text(strong.clone());
-        // A line that does not fit is left out rather than shrunk.
-        (letters * size * 0.5 <= space)
-            .then(|| Element::text(x, y + down, plain.clone()).with("font-size", size).child(strong))
-    };
-    let lines = centre.lines.iter().enumerate().filter_map(line);
-    Element::group().with("text-anchor", "middle").with("fill", Paint::Ink).child(number).children(lines)
+    /// The disc that the threads lead to, with its node's name and share.
+    fn hub(&self, run: &Run, hues: Hues, (id, token): (NodeId, Option<usize>), radius: f64) -> Element {
+        let ((x, y), hue) = (self.geometry.centre, hues.paint(id));
+        let (body, ink) = marks::body(run, id, hue, (x, y), radius);
+        let whole = name(run, id);
+        let name = if text_width(&whole, SMALL, true) <= 1.6 * radius { whole } else { mark(&whole) };
+        let number = caption::share_of_node(run, id);
+        let note = match token {
+            Some(at) => Some(caption::range_in_degrees(run, at)),
+            None if ink == Paint::OnValue && super::shows_copies(run) => Some("with all copies".into()),
+            None => None,
+        };
+        let line = |down: f64, words: &str, most: f64| {
+            strong((x, y + down * radius), words, size_for(words, 1.6 * radius, most * radius), ink)
+        };
+        Element::group()
+            .with("class", "hub")
+            .children((ink == Paint::OnValue).then(|| halo((x, y), radius, hue)))
+            .child(Element::group().with_part(Part::node(id)).child(body))
+            .child(line(-0.3, &name, 0.48))
+            .child(line(0.28, &number, 0.46).with("class", "large"))
+            .children(note.map(|note| pill((x, y + radius + 6.0), &note, Look::plain(Paint::Soft))))
+    }
+
+    /// "user:bob is stored on", above a disc for each copy.
+    fn replicas(&self, run: &Run) -> Element {
+        const SMALLEST_PITCH: f64 = 27.0;
+        let ((x, y), (width, height)) = (self.geometry.centre, room(self));
+        let (key, replicas) = (run.scenario().pick().as_str(), &run.followed().replicas);
+        let large = size_for(key, width, (0.24 * height).min(40.0));
+        let small = libm::floor(0.09 * height).clamp(SMALL, 17.0);
+        let pitch = (width / replicas.len() as f64).min(between(SMALLEST_PITCH, 0.42 * height, 64.0));
+        let top = y - f64::midpoint(1.15 * large + 1.4 * small, pitch.max(SMALLEST_PITCH));
+        let row = top + 1.15 * large + 1.4 * small + pitch.max(SMALLEST_PITCH) / 2.0;
+        let mut layer = Element::group()
+            .with("class", "replicas")
+            .child(Element::group().with("class", "large").child(excerpt(
+                (x, top + large / 2.0),
+                key,
+                large,
+                Paint::Ink,
+                width,
+            )))
+            .child(shapes::text((x, top + 1.15 * large + 0.6 * small), "is stored on", small, Paint::Soft));
+        if pitch < SMALLEST_PITCH {
+            let count = format!("{} nodes", counted(replicas.len() as u64));
+            return layer.child(strong((x, row), &count, small, Paint::Ink));
+        }
+        let discs = Discs { run, hues: self.hues, floor: None };
+        for (at, id) in replicas.iter().enumerate() {
+            let right = pitch * (at as f64 - (replicas.len() - 1) as f64 / 2.0);
+            layer = layer.child(discs.draw(*id, (x + right, row), 0.42 * pitch, false));
+        }
+        layer
+    }
 }

@@ -1,6 +1,6 @@
 //! The drags on the ring: tokens along it or off it, and a new node onto it.
 
-use super::Geometry;
+use super::{Geometry, Layout, spots::Mark};
 use crate::{
     grip::{Direction, Grip, Move, Point},
     marks,
@@ -10,6 +10,7 @@ use crate::{
     unit_menu,
     view::Choice,
 };
+use quorate_kit::shapes::{disc, outlined};
 use quorate_model::{
     results::Run,
     scenario::{Edit, key},
@@ -20,8 +21,10 @@ use quorate_model::{
 const MAX_TOKENS: usize = 96;
 /// With more tokens than this, each node has only one tab stop.
 const MAX_STOPS: usize = 12;
-/// A token that is dragged this far beyond the ring takes its node along.
-const OFF_THE_RING: f64 = 28.0;
+/// A token that is dragged this far beyond the band takes its node along.
+const OFF_THE_RING: f64 = 56.0;
+/// A new node that is dropped this close to the band joins the ring.
+const ON_THE_RING: f64 = 36.0;
 
 /// The tokens of a running node, each with its text in an address.
 fn tokens(run: &Run, id: NodeId) -> Vec<(util::Point, String)> {
@@ -43,50 +46,57 @@ fn degrees(geometry: &Geometry, (x, y): Point) -> u32 {
     libm::round(geometry.point_at(x, y).turn() * 360.0) as u32 % 360
 }
 
-fn radius(geometry: &Geometry, (x, y): Point) -> f64 {
-    libm::hypot(x - geometry.centre.0, y - geometry.centre.1)
-}
+impl Layout {
+    /// The position of the "+", in the bottom left corner of the ring's square.
+    pub(super) fn plus(&self) -> Point {
+        let Geometry { centre, band, .. } = self.geometry;
+        let radius = self.walk.unwrap_or(band.1);
+        ((centre.0 - radius - 24.0).max(22.0), (centre.1 + radius - 12.0).min(self.geometry.size.1 - 22.0))
+    }
 
-/// Draws a handle on each token, and the "+". A token that may not be moved only has its menu.
-pub fn handles(run: &Run, geometry: &Geometry, allows: &dyn Fn(Part) -> bool) -> Element {
-    let now = run.scenario().now();
-    let middle = f64::midpoint(geometry.band.0, geometry.band.1);
-    let of_node = |id: NodeId| {
-        (0..).zip(tokens(run, id)).map(move |(at, (point, _))| {
-            let (part, centre) = (
-                Part::Token(id, at),
-                geometry.at(point.turn(), if geometry.has_discs { middle } else { geometry.band.0 }),
-            );
-            let ring = Element::disc(centre, if geometry.has_discs { 19.5 } else { 4.5 })
-                .with("class", "frame")
-                .with("stroke", Paint::Accent);
-            let ring = if geometry.has_discs {
-                ring.with("fill", "transparent")
-            } else {
-                ring.with("fill", Paint::Paper)
-            };
-            let (label, angle) = (format!("Token of {}", now.name(id)), text::degrees(point.degrees()));
-            let reach = Element::disc(centre, if geometry.has_discs { 22.0 } else { 9.0 })
-                .with("fill", "transparent");
-            let (drawn, is_stop) =
-                (Element::group().keyed(part.name()).child(reach), at == 0 || run.ring().len() <= MAX_STOPS);
-            if !allows(part) {
-                let state = if now.is_down(id) { ", down" } else { "" };
-                return drawn.pressable(part, "press", format!("{label} at {angle}{state}"), is_stop);
+    /// Draws a handle on each token, and the "+". A token that may not be moved only has its menu.
+    pub fn handles(&self, run: &Run, allows: &dyn Fn(Part) -> bool) -> Element {
+        let (now, mut handles) = (run.scenario().now(), Element::group());
+        for id in now.live().filter(|_| run.ring().len() <= MAX_TOKENS) {
+            for (at, (point, _)) in (0..).zip(tokens(run, id)) {
+                let is_stop = at == 0 || run.ring().len() <= MAX_STOPS;
+                let part = Part::Token(id, at);
+                let (reach, frame) = self.handle(run, id, point);
+                let drawn = Element::group().keyed(part.name()).child(reach.with("fill", "transparent"));
+                let (label, angle) = (format!("Token of {}", now.name(id)), text::degrees(point.degrees()));
+                handles = handles.child(if allows(part) {
+                    let handle = drawn.child(frame).pressable(part, "handle token", label, is_stop);
+                    handle.sliding((libm::round(point.degrees()) as u64, 360), angle)
+                } else {
+                    let state = if now.is_down(id) { ", down" } else { "" };
+                    drawn.pressable(part, "press", format!("{label} at {angle}{state}"), is_stop)
+                });
             }
-            drawn
-                .child(ring.with("stroke-width", "1.5"))
-                .pressable(part, "handle token", label, is_stop)
-                .sliding((libm::round(point.degrees()) as u64, 360), angle)
-        })
-    };
-    let nodes = now.live().filter(|_| run.ring().len() <= MAX_TOKENS);
-    let label = format!("Add {}. You can also drag this onto the ring.", now.name(now.next_id()));
-    let corner =
-        if geometry.is_wide { (30.0, geometry.size.1 / 2.0) } else { (24.0, geometry.size.1 - 24.0) };
-    Element::group().child(Element::group().children(nodes.flat_map(of_node))).children(
-        allows(Part::Plus).then(|| marks::plus(corner).pressable(Part::Plus, "handle", label, true)),
-    )
+        }
+        let label = format!("Add {}. You can also drag this onto the ring.", now.name(now.next_id()));
+        let plus =
+            allows(Part::Plus).then(|| marks::plus(self.plus()).pressable(Part::Plus, "handle", label, true));
+        Element::group().child(handles).children(plus)
+    }
+
+    /// The area in which a token can be grabbed, and the outline that shows it. A disc only has one under the pointer.
+    fn handle(&self, run: &Run, id: NodeId, point: util::Point) -> (Element, Element) {
+        const FINGER: f64 = 22.0;
+        let is_own =
+            |mark: Mark| matches!(mark, Mark::Token(node, at) if node == id && run.ring().token(at) == point);
+        let Some(spot) = self.spots.iter().find(|spot| is_own(spot.mark)) else {
+            let centre = self.geometry.at(point.turn(), self.geometry.band.0);
+            return (Element::disc(centre, 9.0), disc(centre, 3.5, Paint::Accent).with("class", "knob"));
+        };
+        let centre = self.geometry.at(spot.turn, self.geometry.middle());
+        let frame = outlined(
+            Element::disc(centre, spot.radius + 3.0).with("fill", "transparent"),
+            Paint::Accent,
+            0.0,
+        );
+        let reach = if self.spots.len() > MAX_STOPS { spot.radius + 2.5 } else { spot.radius.max(FINGER) };
+        (Element::disc(centre, reach), frame.with("class", "frame"))
+    }
 }
 
 struct TokenGrip {
@@ -110,7 +120,7 @@ impl TokenGrip {
 impl Grip for TokenGrip {
     fn drag(&self, from: Point, to: Point) -> Move {
         match (360 + degrees(&self.geometry, to) - degrees(&self.geometry, from)) % 360 {
-            _ if self.can_leave && radius(&self.geometry, to) > self.geometry.outer + OFF_THE_RING => {
+            _ if self.can_leave && self.geometry.radius_of(to) > self.geometry.band.1 + OFF_THE_RING => {
                 Move::of(Edit::RemoveNode(self.id))
             }
             0 => Move::STAY,
@@ -141,7 +151,8 @@ struct NewNodeGrip {
 
 impl Grip for NewNodeGrip {
     fn drag(&self, _: Point, to: Point) -> Move {
-        if !self.geometry.is_on_ring(to.0, to.1) {
+        let (radius, (inner, outer)) = (self.geometry.radius_of(to), self.geometry.band);
+        if radius < inner - ON_THE_RING || radius > outer + ON_THE_RING {
             return Move::STAY;
         }
         Move::Edit(
@@ -203,5 +214,37 @@ pub fn target(run: &Run, geometry: &Geometry, part: Part, point: Option<Point>) 
         }
         Part::Unit(unit) => unit_menu::menu(run, unit),
         _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ring::{KeyRole, Options, Size};
+    use quorate_model::scenario::parse;
+
+    #[test]
+    fn every_token_can_be_dragged_along_each_kind_of_ring() {
+        let rings =
+            [("quarter", KeyRole::Aside), ("four-each", KeyRole::Subject), ("cassandra-16", KeyRole::Aside)];
+        for (example, key) in rings {
+            let run = Run::new(parse(&format!("v=1&s={example}")).scenario);
+            let layout = Layout::new(
+                &run,
+                Options { key, ..Options::default() },
+                Size { width: 850.0, height: 620.0 },
+            );
+            let (handles, geometry) = (layout.handles(&run, &|_| true), layout.geometry);
+            let parts: Vec<Part> = handles.descendants().iter().filter_map(|handle| handle.part()).collect();
+            assert_eq!((parts.len(), parts.last()), (run.ring().len() + 1, Some(&Part::Plus)), "{example}");
+
+            let (part, start) = (Part::Token(NodeId(1), 0), tokens(&run, NodeId(1))[0].0);
+            let grip = target(&run, &geometry, part, None).and_then(|target| target.grip).expect("a grip");
+            let [from, to] = [0.0, 0.25].map(|turns| geometry.at(start.turn() + turns, geometry.middle()));
+            let Move::Edit(edits, _) = grip.drag(from, to) else { panic!("a drag is an edit") };
+            let dragged = run.next(run.scenario().with_edit(&edits[0]).expect("a valid edit"));
+            let turned = (tokens(&dragged, NodeId(1))[0].0.degrees() - start.degrees()).rem_euclid(360.0);
+            assert!((turned - 90.0).abs() <= 1.0, "{example}: {turned}");
+        }
     }
 }

@@ -3,7 +3,7 @@
 use super::{
     balanced,
     copies::{self, has_copies},
-    remainders_text,
+    remainders_text, subject,
 };
 use crate::text::{counted, list, name, several, share};
 use core::cmp::Reverse;
@@ -104,6 +104,9 @@ pub fn headline(run: &Run) -> String {
     if run.ring_before().is_empty() && before.scheme() == now.scheme() {
         return "The first node is up and stores all data.".into();
     }
+    if subject::is_about_key(run) {
+        return subject::headline(run);
+    }
     let change = Change::of(run);
     if run.scenario().focus() == Some(Focus::Balance) && change != Change::TokenRule {
         return balance(run);
@@ -116,9 +119,6 @@ pub fn headline(run: &Run) -> String {
             let from = only(run.movement().ranges.iter().map(|range| range.from));
             let from = from.map_or_else(String::new, |id| format!(", all of it from {}", name(run, id)));
             format!("{} joined and now {} {moved}{from}.", names(run, &ids), one(&ids, "owns", "own"))
-        }
-        Change::None if is_about_key(run) => {
-            format!("{}, each in another rack.", super::walk_title(run))
         }
         Change::None => super::named::owners(run).unwrap_or_else(|| balance(run)),
         Change::Joined(ids) => {
@@ -198,17 +198,6 @@ pub(super) fn copies(run: &Run) -> String {
     format!("Each key now has {}.", several(wanted, "copy", "copies"))
 }
 
-/// True if the example is about availability and the followed key's copies are all in different racks.
-pub fn is_about_key(run: &Run) -> bool {
-    let copies = &run.followed().replicas;
-    let sites: Vec<_> = copies.iter().map(|id| run.scenario().now().site(*id)).collect();
-    let are_apart = sites.iter().enumerate().all(|(at, site)| !sites[..at].contains(site));
-    run.scenario().focus() == Some(Focus::Availability)
-        && copies.len() > 1
-        && are_apart
-        && super::caption::is_placed_otherwise(run)
-}
-
 /// Describes a node's weight in words.
 fn capacity(percent: u32) -> String {
     match percent {
@@ -220,7 +209,7 @@ fn capacity(percent: u32) -> String {
 }
 
 /// The common id, if all `ids` are equal.
-fn only(mut ids: impl Iterator<Item = NodeId>) -> Option<NodeId> {
+pub(super) fn only(mut ids: impl Iterator<Item = NodeId>) -> Option<NodeId> {
     let first = ids.next()?;
     ids.all(|id| id == first).then_some(first)
 }
@@ -312,6 +301,9 @@ pub fn second(run: &Run, moved_keys: Option<u32>) -> String {
     if run.modulo().is_some() {
         return remainders_text::second(run, moved_keys);
     }
+    if subject::is_about_key(run) {
+        return subject::rule(run);
+    }
     let change = Change::of(run);
     if change == Change::TokenRule {
         return balanced::second(run);
@@ -331,7 +323,7 @@ pub fn second(run: &Run, moved_keys: Option<u32>) -> String {
         return String::new();
     }
     // Next to the racks, a node that is down keeps its place on the ring. And the other figures of a balanced ring count copies.
-    let is_told = change == Change::None && (is_about_key(run) || balanced::shows_copies(run))
+    let is_told = change == Change::None && balanced::shows_copies(run)
         || run.racks().is_some() && matches!(change, Change::WentOff(_) | Change::CameOn(_));
     let sentences = match (!is_told).then(|| copies::stored(run, &change)).flatten() {
         Some(stored) if change == Change::None => [unaffected(run, &change), stored],
@@ -374,9 +366,6 @@ fn keys(run: &Run, change: &Change, moved_keys: Option<u32>) -> String {
 /// other nodes.
 fn unaffected(run: &Run, change: &Change) -> String {
     let ids = match change {
-        Change::None if is_about_key(run) => {
-            return "Nodes in a rack that already has a copy are skipped.".into();
-        }
         Change::None => return evenness(run),
         Change::Joined(ids) | Change::Left(ids) | Change::WentOff(ids) | Change::CameOn(ids) => ids,
         _ => return String::new(),

@@ -1,91 +1,99 @@
+//! Puts the picture of a ring together.
+
 use super::{
-    band,
-    emphasis::Hues,
-    frame,
-    geometry::{Geometry, Size},
-    key, named, names, nodes,
+    Layout, band, bars,
+    close_up::CloseUp,
+    dots, labels,
+    layout::CAPTION_HEIGHT,
+    marks::{Discs, copy_at, excerpt},
+    space::{Space, around},
+    spots::Mark,
+    walk::Walk,
 };
-use crate::picture::{Element, Paint, Path};
-use quorate_model::{results::Run, workload::KeyCloud};
+use crate::picture::{Element, Paint};
+use quorate_kit::shapes::halo;
+use quorate_model::{results::Run, scenario::Keys, workload::KeyCloud};
 
-/// The layers of a ring that don't change on hover. They are drawn once per run and size.
-#[derive(Clone, Debug, PartialEq)]
-pub struct StaticLayers {
-    pub geometry: Geometry,
-    pub layers: Element,
-}
+/// With more copies than this, their glows would run together.
+const MAX_GLOWS: usize = 6;
 
-/// Draws everything except the centre.
-pub fn static_layers(run: &Run, keys: Option<&KeyCloud>, size: Size) -> StaticLayers {
-    let geometry = Geometry::new(run, size);
-    let hues = Hues::of(run);
-    let mut layers = bands(run, keys, &geometry);
-    if !hues.is_for_all() {
-        layers = layers.child(names::names(run, &geometry, hues));
+impl Layout {
+    /// The whole ring, for a page on which nobody points at it.
+    pub fn picture(&self, run: &Run, keys: Option<&KeyCloud>) -> Element {
+        Element::svg(self.geometry.size, super::ring_title(run), super::ring_description(run))
+            .child(self.centre(run, keys, None))
+            .child(self.layers(run, keys))
     }
-    if !run.scenario().added().named_keys.is_empty() {
-        layers = layers
-            .child(named::marks(run, &geometry))
-            .children(geometry.has_discs.then(|| nodes::discs(run, &geometry)));
-    } else if geometry.has_discs {
-        layers = layers.child(key::walk_outside(run, &geometry)).child(nodes::discs(run, &geometry));
-    } else {
-        layers = layers.child(key::bracket(run, &geometry));
-    }
-    if geometry.is_wide {
-        layers = layers.child(frame::words(run, &geometry));
-    }
-    StaticLayers { geometry, layers }
-}
 
-/// Like `static_layers`, but without the followed key. The discs then fill the whole space, because no walk runs around them.
-pub fn layers_without_key(run: &Run, keys: Option<&KeyCloud>, size: Size) -> StaticLayers {
-    if !run.scenario().added().named_keys.is_empty() {
-        return static_layers(run, keys, size);
+    /// Everything but the [centre](Self::centre). It is drawn once for each run and size.
+    pub fn layers(&self, run: &Run, keys: Option<&KeyCloud>) -> Element {
+        let mut space = Space::new(self);
+        let caption = self.caption(&mut space);
+        let walk = Walk::new(run, self);
+        let line = walk.as_ref().map(|walk| walk.line(&mut space));
+        // Each of these takes its space from those after it.
+        let hint =
+            (self.options.has_hint && !self.is_about_key()).then(|| labels::hint(self, &mut space)).flatten();
+        let [leaders, names] = labels::keys(run, self, &mut space);
+        let shares = self.has_labels().then(|| labels::shares(run, keys, self, &mut space));
+        let reasons = walk.map(|walk| walk.words(&mut space));
+        // Among thin slices, dots are only worth their noise if they are the reader's own keys.
+        let has_dots = self.has_discs || matches!(run.scenario().keys(), Keys::Attached(_));
+        let keys = keys.filter(|_| has_dots && !self.is_about_key() && !run.ring().is_empty());
+        let close_up = self.close_up.map(|area| {
+            let close_up = CloseUp::new(run, area, self.is_about_key());
+            Element::group().child(close_up.pointer(&self.geometry)).child(close_up.draw(self.hues))
+        });
+        let layers = [
+            keys.map(|keys| dots::dots(run, keys, self)),
+            self.has_discs.then(|| band::all_slices(run, self)),
+            Some(leaders),
+            line,
+            Some(self.discs(run)),
+            Some(names),
+            shares,
+            reasons,
+            close_up,
+            self.bars.map(|area| bars::bars(run, self, area)),
+            caption,
+            hint,
+        ];
+        // A layer that is missing leaves an empty group, so that the page can update the others in place.
+        Element::group().children(layers.map(|layer| layer.unwrap_or(Element::group())))
     }
-    let hues = Hues::of(run);
-    let with_key = Geometry::new(run, size);
-    let is_alone = with_key.has_discs && hues.is_for_all();
-    let geometry = if is_alone { Geometry::alone(run, f64::min(size.width, size.height)) } else { with_key };
-    let names = (!hues.is_for_all()).then(|| names::names(run, &geometry, hues));
-    let discs = geometry.has_discs.then(|| nodes::discs(run, &geometry));
-    StaticLayers { geometry, layers: bands(run, keys, &geometry).children(names).children(discs) }
-}
 
-/// Draws the ownership bands, the key distribution and the degree marks.
-pub(super) fn bands(run: &Run, keys: Option<&KeyCloud>, geometry: &Geometry) -> Element {
-    let hues = Hues::of(run);
-    let [taken, moved] = band::change(run, geometry, hues);
-    let layers = Element::group().child(taken).child(band::band(run, geometry, hues)).child(moved);
-    // Leave out the keys on a small ring, which needs its centre for text.
-    let keys = keys.filter(|keys| !keys.is_empty() && geometry.taken.0 > 90.0);
-    layers.children(keys.map(|keys| key_density(keys, geometry))).child(frame::degrees(geometry))
-}
-
-/// The distribution of the keys: a dot per key, or a histogram that grows inwards if there are many.
-fn key_density(keys: &KeyCloud, geometry: &Geometry) -> Element {
-    const DOTS: u32 = 300;
-    const DEPTH: f64 = 9.0;
-    let edge = geometry.taken.0 - 4.0;
-    if keys.len() <= DOTS {
-        let dot = |path: Path, turn: f64| {
-            let (x, y) = geometry.at(turn, edge - 2.0);
-            path.to((x - 1.25, y))
-                .arc(1.25, false, true, (x + 1.25, y))
-                .arc(1.25, false, true, (x - 1.25, y))
-                .close()
-        };
-        let dots = keys.points().fold(Path::default(), |path, point| dot(path, point.turn()));
-        return Element::path(dots.0, Paint::Soft).with("class", "keys");
+    /// A disc on each token. If the picture is about a key, those without a copy step back.
+    fn discs(&self, run: &Run) -> Element {
+        let discs = Discs { run, hues: self.hues, floor: Some(Paint::Well) };
+        let (mut glows, mut layer) = (Element::group(), Element::group().with("class", "tokens"));
+        for spot in &self.spots {
+            let (id, has_copy) = match spot.mark {
+                Mark::Token(id, at) => (id, copy_at(run, at).is_some()),
+                Mark::Down(id) => (id, false),
+                Mark::Followed | Mark::Named(_) => continue,
+            };
+            let centre = self.geometry.at(spot.turn, self.geometry.middle());
+            if self.is_about_key() && has_copy && run.followed().replicas.len() <= MAX_GLOWS {
+                glows = glows.child(halo(centre, spot.radius, self.hues.paint(id)));
+            }
+            layer = layer.child(discs.draw(id, centre, spot.radius, self.is_about_key() && !has_copy));
+        }
+        Element::group().with("aria-hidden", "true").child(glows).child(layer)
     }
-    // With few keys, narrow bins would show only noise.
-    let bins = if keys.len() < 20_000 { 72 } else { 360 };
-    let histogram = keys.histogram(bins);
-    let most = f64::from(histogram.iter().copied().max().unwrap_or(1).max(1));
-    let bar = |path: Path, (bin, count): (usize, &u32)| {
-        let depth = DEPTH * f64::from(*count) / most;
-        geometry.sector(path, (edge - depth, edge), bin as f64 / bins as f64, (bin + 1) as f64 / bins as f64)
-    };
-    let bars = histogram.iter().enumerate().filter(|(_, count)| **count > 0).fold(Path::default(), bar);
-    Element::path(bars.0, Paint::Line).with("class", "keys")
+
+    /// An author's words go below a ring that has a disc in its middle.
+    fn caption(&self, space: &mut Space) -> Option<Element> {
+        let words = self.options.words.as_ref().filter(|_| !self.has_discs && !self.is_about_key())?;
+        let (width, bottom) = self.geometry.size;
+        let bottom = self.bars.filter(|_| !self.is_wide).map_or(bottom, |area| area[1]);
+        let centre = (self.geometry.centre.0, bottom - CAPTION_HEIGHT / 2.0 + 2.0);
+        space.take(around(centre, (width, CAPTION_HEIGHT)));
+        Some(excerpt(
+            centre,
+            &format!("{} {}", words.number, words.lines.join(" ")),
+            15.0,
+            Paint::Ink,
+            2.0 * centre.0,
+        ))
+    }
 }

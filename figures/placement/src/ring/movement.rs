@@ -1,7 +1,8 @@
 //! A chart of how much data moved: one bar for this ring, and one for hash mod N with the same nodes. A tick marks the
 //! theoretical value.
 
-use crate::picture::{Element, Paint, Path};
+use super::marks::{edged, rounded};
+use crate::picture::{Element, Paint};
 use crate::ring;
 use crate::text;
 use quorate_model::results::Run;
@@ -17,7 +18,7 @@ pub fn moved(run: &Run, width: f64) -> Option<Element> {
     let width = width.clamp(200.0, 2_000.0);
     let scale = (width - 90.0) * 0.98;
     let (ours, theirs) = (run.movement().share, run.modulo_moved());
-    let paint = ring::changed_node(run).and_then(|id| ring::hue(run, id)).unwrap_or(Paint::Accent);
+    let paint = ring::changed_node(run).map_or(Paint::Value(4), |id| ring::hue(run, id));
     let label =
         |y: f64, text: &str| Element::text(0.0, y, text).with("font-size", "14").with("fill", Paint::Ink);
     let number = |y: f64, x: f64, text: String| {
@@ -27,12 +28,7 @@ pub fn moved(run: &Run, width: f64) -> Option<Element> {
             .with("fill", Paint::Ink)
     };
     let bar = |y: f64, length: f64, paint| {
-        Element::new("rect")
-            .with("x", 0.0)
-            .with("y", y)
-            .with("width", length.max(0.75))
-            .with("height", BAR)
-            .with("fill", paint)
+        rounded([1.0, y + 1.0, 1.0 + length.max(0.75), y + BAR - 1.0], 6.0, paint)
     };
     let (ours_px, theirs_px) = (ours.approx() * scale, theirs.approx() * scale);
     let ours_text = text::share(ours);
@@ -42,9 +38,9 @@ pub fn moved(run: &Run, width: f64) -> Option<Element> {
                 13.0,
                 if ring::copies::has_copies(run) { "New owners with a ring" } else { "With a ring" },
             ))
-            .child(bar(20.0, ours_px, paint))
+            .child(edged(bar(20.0, ours_px, paint), paint))
             .child(label(61.0, "Without a ring (hash mod N)"))
-            .children(hatched(68.0, theirs_px))
+            .child(edged(bar(68.0, theirs_px, Paint::Line), Paint::Edge))
             .child(number(68.0, theirs_px, text::share(theirs)));
     let mut end = ours_px;
     if let Some(expected) = run.expected_moved() {
@@ -62,25 +58,4 @@ pub fn moved(run: &Run, width: f64) -> Option<Element> {
         picture = picture.child(note.with("font-size", "13").with("fill", Paint::Soft));
     }
     Some(picture.child(number(20.0, end, ours_text)))
-}
-
-/// A hatched bar with an outline: lines of 1.6 px at 45°, 6 px apart.
-fn hatched(y: f64, length: f64) -> [Element; 2] {
-    let mut lines = Path::default();
-    let mut start = -BAR;
-    while start < length {
-        // The line runs from (start, bottom) to (start + BAR, top), clipped to the bar.
-        let (from, to) = (start.max(0.0), (start + BAR).min(length));
-        if to > from {
-            lines = lines.to((from, y + BAR - (from - start))).line((to, y + BAR - (to - start)));
-        }
-        start += 6.0 * core::f64::consts::SQRT_2;
-    }
-    let hatch = Element::path(lines.0, Paint::None).with("stroke", Paint::Soft).with("stroke-width", "1.6");
-    let outline = Element::new("rect")
-        .with("x", 0.75)
-        .with("y", y + 0.75)
-        .with("width", (length - 1.5).max(0.5))
-        .with("height", BAR - 1.5);
-    [hatch, outline.with("fill", Paint::None).with("stroke", Paint::Soft).with("stroke-width", "1.5")]
 }

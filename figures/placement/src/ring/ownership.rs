@@ -7,7 +7,7 @@ use crate::chart::{
     rows::{self, Area, DrawError, DrawResult, FOOT, ROW, Root, Row, bar, draw_text, middle, text},
 };
 use crate::{
-    picture::{Element, Paint, Part, has_slit, text_width},
+    picture::{Element, Paint, Part, text_width},
     ring, text,
 };
 use plotters::{prelude::*, style::text_anchor::HPos};
@@ -47,7 +47,7 @@ pub fn ownership(run: &Run, keys: Option<&KeyCloud>, chosen: Option<NodeId>, wid
 const MAX_COUNTED: usize = 12;
 
 /// The number of keys on each node. Empty if the labels should show shares instead.
-fn key_counts(run: &Run, keys: Option<&KeyCloud>, all: &[NodeOwnership]) -> Vec<(NodeId, u32)> {
+pub(super) fn key_counts(run: &Run, keys: Option<&KeyCloud>, all: &[NodeOwnership]) -> Vec<(NodeId, u32)> {
     // Key counts measure what a node owns. With balanced tokens the bars show what it stores, so the counts wouldn't match.
     let running = all.iter().filter(|owned| owned.now.is_some()).count();
     // If the headline compares exact shares, the counts of a sample could seem to contradict it.
@@ -59,7 +59,7 @@ fn key_counts(run: &Run, keys: Option<&KeyCloud>, all: &[NodeOwnership]) -> Vec<
 }
 
 /// A node's label: "326 keys", or "24.4%" if it has no count.
-fn value(run: &Run, owned: &NodeOwnership, counts: &[(NodeId, u32)]) -> String {
+pub(super) fn value(run: &Run, owned: &NodeOwnership, counts: &[(NodeId, u32)]) -> String {
     let Some(share) = owned.now else {
         return if run.scenario().now().has(owned.id) { "down".into() } else { "removed".into() };
     };
@@ -143,10 +143,9 @@ fn draw_node(
     (middle, width): (i32, u32),
 ) -> DrawResult {
     let name = text::name(run, owned.id);
-    let hue = ring::hue(run, owned.id);
-    chip(root, &name, owned.id, hue, middle)?;
+    let paint = ring::hue(run, owned.id);
+    chip(root, &name, paint, middle)?;
     draw_text(root, text::short(&name), (30, middle), text(15.0, Paint::Ink, HPos::Left, false))?;
-    let paint = hue.unwrap_or(Paint::Edge);
     if let Some(now) = owned.now {
         bar(area, (0.0, now.approx()), middle, 0.0, filled(paint))?;
     }
@@ -159,15 +158,11 @@ fn draw_node(
     draw_text(root, value.into(), (width as i32 - 1, middle), text(15.0, Paint::Ink, HPos::Right, true))
 }
 
-fn chip(root: &Root<'_>, name: &str, id: NodeId, hue: Option<Paint>, middle: i32) -> DrawResult {
+fn chip(root: &Root<'_>, name: &str, hue: Paint, middle: i32) -> DrawResult {
     // A longer mark doesn't fit, and the name is next to it.
     let mark = Some(text::mark(name)).filter(|mark| mark.chars().count() <= 2).unwrap_or_default();
-    root.draw(&Circle::new((13, middle), 11, filled(hue.unwrap_or(Paint::Soft))))?;
-    if hue.is_some() && has_slit(id) {
-        root.draw(&Circle::new((13, middle), 9, outlined(Paint::Paper, Stroke::Solid)))?;
-    }
-    let letter = if hue.is_some() { Paint::OnValue } else { Paint::Paper };
-    draw_text(root, mark, (13, middle), text(13.0, letter, HPos::Center, true))
+    root.draw(&Circle::new((13, middle), 11, filled(hue)))?;
+    draw_text(root, mark, (13, middle), text(13.0, Paint::OnValue, HPos::Center, true))
 }
 
 #[cfg(test)]

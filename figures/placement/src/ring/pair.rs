@@ -1,6 +1,6 @@
 //! Two setups of a ring, side by side. On a phone, one is above the other.
 
-use super::{Change, Size, StaticLayers, centre, layers_without_key};
+use super::{Change, Layout, Options, Size, bars::fraction};
 use crate::{
     picture::{Element, measure::fitting, px},
     text::{capital, several, share},
@@ -14,9 +14,9 @@ use quorate_model::{
     util::Share,
 };
 
-const TITLE: f64 = 24.0;
-/// With more tokens, the eye can't add up a node's ranges, so the shares are drawn as bars.
-const MAX_TOKENS: u32 = 64;
+const TITLE: f64 = 26.0;
+/// The most height that each ring takes.
+const TALLEST: f64 = 460.0;
 
 /// The ways in which two rings can differ, in words that follow "with".
 const TRAITS: [fn(&Cluster) -> String; 5] = [
@@ -92,33 +92,31 @@ impl Pair {
     }
 
     pub fn picture(&self, first: &Run, Size { width, height }: Size) -> Element {
-        if [first, &self.second].iter().any(|run| run.scenario().now().total_tokens() > MAX_TOKENS) {
-            let Headline { title, second, .. } = self.headline(first);
-            let setups = [(self.title(first, 0), first), (self.title(first, 1), &self.second)];
-            return super::share_bars::picture(&setups, Size { width, height }, format!("{title} {second}"));
-        }
         let is_beside = width >= height.min(520.0);
         let each = if is_beside {
-            (width / 2.0, (height - TITLE).min(width / 2.0))
+            Size { width: width / 2.0, height: (height - TITLE).min(TALLEST) }
         } else {
-            (width, (height / 2.0 - TITLE).max(210.0))
+            Size { width, height: (height / 2.0 - TITLE).min(TALLEST) }
         };
-        let side = each.0.min(each.1);
-        let ring = |(at, run): (usize, &Run)| {
-            let StaticLayers { geometry, layers } =
-                layers_without_key(run, None, Size { width: side, height: side });
-            let (x, y) =
-                if is_beside { (each.0 * at as f64, 0.0) } else { (0.0, (each.1 + TITLE) * at as f64) };
-            let place = format!("translate({} {})", px(x + (each.0 - geometry.size.0) / 2.0), px(y + TITLE));
-            let name = fitting(&self.title(first, at), Ink::BOLD.size, true, each.0 - 8.0);
-            let title = Ink::BOLD.centred((x + each.0 / 2.0, y + 16.0), &name);
-            Element::group().child(title).child(
-                Element::group().with("transform", place).child(layers).child(centre(run, None, &geometry)),
-            )
-        };
-        let (Headline { title, second, .. }, rows) =
-            (self.headline(first), if is_beside { 1.0 } else { 2.0 });
-        Element::svg((width, rows * (each.1 + TITLE)), "Two hash rings".into(), format!("{title} {second}"))
-            .children([first, &self.second].into_iter().enumerate().map(ring))
+        let mut full_share = 0.0;
+        for run in [first, &self.second] {
+            for owned in super::shares(run) {
+                full_share = fraction(owned.now).max(fraction(owned.before)).max(full_share);
+            }
+        }
+        let (mut rings, mut bottom) = (Element::group(), 0.0);
+        for (at, run) in [first, &self.second].into_iter().enumerate() {
+            let layout = Layout::new(run, Options { full_share, ..Options::default() }, each);
+            let (x, y) = if is_beside { (each.width * at as f64, 0.0) } else { (0.0, bottom) };
+            let name = fitting(&self.title(first, at), Ink::BOLD.size, true, each.width - 8.0);
+            let place = format!("translate({} {})", px(x), px(y + TITLE));
+            let ring = Element::group().child(layout.centre(run, None, None)).child(layout.layers(run, None));
+            rings = rings
+                .child(Ink::BOLD.centred((x + each.width / 2.0, y + 16.0), &name))
+                .child(ring.with("transform", place));
+            bottom = f64::max(bottom, y + TITLE + layout.geometry.size.1);
+        }
+        let Headline { title, second, .. } = self.headline(first);
+        Element::svg((width, bottom), "Two hash rings".into(), format!("{title} {second}")).child(rings)
     }
 }

@@ -89,11 +89,9 @@ impl Tiles<'_> {
     fn tile(&self, value: usize, y: f64, id: NodeId, is_new: bool) -> Element {
         let (x, width) = (self.pitch * (value - self.values.start) as f64, self.pitch - GAP);
         let middle = x + width / 2.0;
-        let hue = self.hues.hue(id);
-        let ink = if hue.is_some() { Paint::OnValue } else { Paint::Paper };
         let square = Element::rect((x + 1.0, y + 1.0), (width - 2.0, HEIGHT - 2.0))
             .with("rx", "3")
-            .with("fill", hue.unwrap_or(Paint::Soft));
+            .with("fill", self.hues.paint(id));
         let outline = is_new.then(|| {
             Element::rect((x - 1.0, y - 1.0), (width + 2.0, HEIGHT + 2.0))
                 .with("rx", "5")
@@ -105,7 +103,7 @@ impl Tiles<'_> {
             Element::text(middle, y, text)
                 .with("font-size", "13")
                 .with("text-anchor", "middle")
-                .with("fill", ink)
+                .with("fill", Paint::OnValue)
         };
         Element::group()
             .with_part(Part::node(id))

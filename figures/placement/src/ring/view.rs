@@ -1,4 +1,7 @@
-use super::{Change, Pair, Size, balanced, headline, moved, moved_description, ring, second, tables::tables};
+use super::{
+    Change, KeyRole, Pair, Size, balanced, headline, key_role, moved, moved_description, ring, second,
+    subject, tables::tables,
+};
 use crate::{
     text::{name, short},
     view::{
@@ -11,6 +14,9 @@ use quorate_model::{
     scenario::{Cluster, Edit, Focus, Pane, Scenario, SchemeKind, TokenRule, key},
     util::{Count, Unit},
 };
+
+/// The most height that a still picture takes.
+const STILL_HEIGHT: f64 = 620.0;
 
 pub static ENTRY: Entry = Entry {
     pane: Pane::Ring,
@@ -46,6 +52,9 @@ pub static VIEW: View = View {
         if let Some(pair) = Pair::of(&results.run) {
             return pair.headline(&results.run);
         }
+        if key_role(results) == KeyRole::Subject {
+            return Headline::new(subject::headline(&results.run), subject::rule(&results.run));
+        }
         let moved_keys = results.keys.as_ref().and_then(|keys| results.run.keys_moved(keys));
         Headline::new(headline(&results.run), second(&results.run, moved_keys))
     },
@@ -63,12 +72,18 @@ pub static VIEW: View = View {
         .flatten()
         .collect()
     },
-    announcement: |results| headline(&results.run),
+    announcement: |results| match key_role(results) {
+        KeyRole::Subject => subject::headline(&results.run),
+        KeyRole::Aside | KeyRole::Hidden => headline(&results.run),
+    },
     key_figure: |results, width| {
         // Below a headline about shares, the bars would be read as shares.
         let is_about_shares = results.run.scenario().focus() == Some(Focus::Balance);
-        let moved = moved(&results.run, width)
-            .filter(|_| !is_about_shares && results.run.scenario().other().is_none())?;
+        let moved = moved(&results.run, width).filter(|_| {
+            !is_about_shares
+                && key_role(results) != KeyRole::Subject
+                && results.run.scenario().other().is_none()
+        })?;
         Some(Section::chart("bars", "", moved, moved_description(&results.run)))
     },
     sections: |_, _| Vec::new(),
@@ -80,7 +95,12 @@ pub static VIEW: View = View {
     tables,
     width: 744.0,
     picture: |results, width| {
-        Some(ring(&results.run, results.keys.as_deref(), None, Size { width, height: width }))
+        Some(ring(
+            &results.run,
+            results.keys.as_deref(),
+            key_role(results),
+            Size { width, height: STILL_HEIGHT },
+        ))
     },
 };
 

@@ -22,10 +22,11 @@ pub(crate) struct Companions {
     pub(super) handlers: Handlers,
 }
 
-pub(super) const KEY: [&str; 3] = [
-    "All keys are on a circle, and each segment belongs to a node. Follow the circle clockwise from a key, and the first node you meet stores it.",
-    "Data that has just moved is marked outside the ring in the colour of its new node, and inside in that of its old one.",
-    "Drag a token along the ring to move it, or off the ring to remove its node. Drag the “+” onto the ring to add a node there. Press a token or a segment for a menu with the same edits.",
+pub(super) const KEY: [&str; 4] = [
+    "All keys are on a circle, and each slice belongs to the node at its end. Follow the circle clockwise from a key, and the first node you meet stores it.",
+    "With up to 24 tokens, each disc is a token. Each dot is a key, or one of a sample of 1,000. Keys that have just moved have stronger dots.",
+    "With more tokens, only the slices of the node in the middle have a colour. The bars add up each node’s slices, and a dashed end is what moved. Press a bar to see its slices.",
+    "Drag a token along the ring to move it, or off the ring to remove its node. Drag the “+” onto the ring to add a node there. Press a token or a slice for a menu with the same edits.",
 ];
 
 /// "Why" has each node's share, and the path of the followed key.

@@ -4,13 +4,14 @@ use quorate_figures::{
     picture::{Part, px, view_box},
     ring,
 };
-use quorate_model::results::Run;
+use quorate_model::{results::Run, workload::KeyCloud};
 use web_sys::Element;
 use yew::prelude::*;
 
 /// The parts of the picture that stay the same when the reader points at the ring.
 pub(super) struct Drawn {
-    pub(super) geometry: ring::Geometry,
+    pub(super) layout: ring::Layout,
+    pub(super) keys: Option<Shared<KeyCloud>>,
     pub(super) layers: SharedElement,
     pub(super) handles: Option<SharedElement>,
 }
@@ -28,8 +29,10 @@ pub(super) struct RingFigureProps {
 #[component]
 pub(super) fn RingFigure(props: &RingFigureProps) -> Html {
     let RingFigureProps { run, drawn, highlighted, on_highlight } = props;
-    let geometry = drawn.geometry;
-    let centre = use_memo((drawn.clone(), *highlighted), |_| ring::centre(run, *highlighted, &geometry));
+    let geometry = drawn.layout.geometry;
+    let centre = use_memo((drawn.clone(), *highlighted), |_| {
+        drawn.layout.centre(run, drawn.keys.as_deref(), *highlighted)
+    });
     let onpointermove = {
         let run = run.clone();
         forward(on_highlight, move |event: PointerEvent| {
@@ -41,12 +44,16 @@ pub(super) fn RingFigure(props: &RingFigureProps) -> Html {
     };
     let hit = (!run.ring().is_empty()).then(|| hit(run, &geometry, *highlighted, keydown(props)));
     let (width, height) = geometry.size;
-    // Give each cluster change its own Yew key, so that the animation of moved ranges restarts.
-    let change = core::ptr::from_ref(run.movement()) as usize;
+    let class = classes!(
+        "picture",
+        "ring",
+        (!drawn.layout.has_discs).then_some("sliced"),
+        drawn.keys.is_some().then_some("counted")
+    );
     html! {
-        <svg class="picture ring" viewBox={view_box(geometry.size)} width={px(width)} height={px(height)} role="group" aria-label={ring::ring_title(run)} font-family={quorate_figures::picture::FONT} {onpointermove}>
-            <g><Layer key={change} layer={drawn.layers.clone()} /></g>
+        <svg {class} viewBox={view_box(geometry.size)} width={px(width)} height={px(height)} role="group" aria-label={ring::ring_title(run)} font-family={quorate_figures::picture::FONT} {onpointermove}>
             <Layer layer={Shared(centre) as SharedElement} />
+            <Layer layer={drawn.layers.clone()} />
             { for hit }
             if let Some(handles) = &drawn.handles { <Layer layer={handles.clone()} /> }
         </svg>
@@ -65,8 +72,7 @@ fn hit(
         _ => run.followed().walk.first().map_or(0, |step| step.at),
     };
     let (x, y) = geometry.centre;
-    let (radius, width) =
-        (f64::midpoint(geometry.band.0, geometry.band.1), geometry.band.1 - geometry.band.0 + 6.0);
+    let (radius, width) = (geometry.middle(), geometry.band.1 - geometry.band.0 + 6.0);
     html! {
         <circle class="hit" cx={px(x)} cy={px(y)} r={px(radius)} fill="none" stroke="transparent" stroke-width={px(width)}
             tabindex="0" role="slider" aria-label="Ranges of the ring, clockwise. Press Enter for the menu of the owner" aria-valuemin="1" aria-valuemax={run.ring().len().to_string()} aria-valuenow={(at + 1).to_string()} aria-valuetext={ring::range_label(run, at)}

@@ -3,6 +3,7 @@
 mod companions;
 mod figure;
 mod hashed_keys;
+mod typed_key;
 
 pub(super) use companions::{Companions, in_drawer};
 
@@ -19,11 +20,16 @@ use hashed_keys::use_hashed_keys;
 use quorate_figures::{
     Shared,
     picture::Part,
-    ring::{self, IN_WIDGETS, Size},
+    ring::{self, IN_WIDGETS, KeyRole, Size},
     unit_menu,
     view::Results,
 };
-use quorate_model::{scenario::Pane, util::Unit};
+use quorate_model::{
+    results::Run,
+    scenario::Pane,
+    util::{NodeId, Unit},
+};
+use typed_key::use_typed_key;
 use yew::prelude::*;
 
 /// The height of the ring in a widget that may be as high as it likes.
@@ -40,28 +46,51 @@ pub(crate) fn RingView(props: &ViewProps) -> Html {
         Some(Part::Partition(id)) => Some(Part::Range(id.0 - 1)),
         highlighted => highlighted,
     };
-    let (has_key, is_editable) = (
-        props.widget.as_ref().is_none_or(|widget| widget.has_key) || ring::is_about_key(run),
-        props.has_controls() && !props.is_presenting(),
+    let results =
+        Results { keys: keys.clone(), user_keys: state.user_keys().cloned(), ..props.results.clone() }
+            .with(use_typed_key(run));
+    let key_role = match ring::key_role(&results) {
+        KeyRole::Aside if props.widget.as_ref().is_some_and(|widget| !widget.has_key) => KeyRole::Hidden,
+        role => role,
+    };
+    let is_editable = props.has_controls() && !props.is_presenting();
+    // A choice lasts until the cluster changes, because the picture is then about that change.
+    let choice = use_state(|| None::<(NodeId, Shared<Run>)>);
+    let chosen = choice.as_ref().filter(|(_, then)| then.has_same_rings(run)).map(|(id, _)| *id);
+    let drawn = use_memo(
+        (run.clone(), keys.clone(), room, key_role, chosen, is_editable, state.is_waiting()),
+        |_| {
+            let has_hint = is_editable && props.widget.is_none() && state.allows(Part::Plus);
+            let options =
+                ring::Options { key: key_role, chosen, is_live: true, has_hint, ..ring::Options::default() };
+            let layout = ring::Layout::new(run, options, size);
+            Drawn {
+                layers: Shared::new(layout.layers(run, keys.as_deref())),
+                handles: is_editable.then(|| Shared::new(layout.handles(run, &|part| state.allows(part)))),
+                keys: keys.clone(),
+                layout,
+            }
+        },
     );
-    let drawn = use_memo((run.clone(), keys.clone(), room, has_key, is_editable, state.is_waiting()), |_| {
-        let draw = if has_key { ring::static_layers } else { ring::layers_without_key };
-        let ring::StaticLayers { geometry, layers } = draw(run, keys.as_deref(), size);
-        Drawn {
-            geometry,
-            layers: Shared::new(layers),
-            handles: is_editable
-                .then(|| Shared::new(ring::handles(run, &geometry, &|part| state.allows(part)))),
-        }
-    });
     let still = use_memo((run.clone(), room), |_| {
         ring::remainders(run, room.width)
             .or_else(|| Some(ring::Pair::of(run)?.picture(run, size)))
             .map(Shared::new)
     });
-    let handlers = handlers(props, drawn.geometry);
+    let handlers = handlers(props, drawn.layout.geometry);
     let handlers =
         if is_editable { handlers } else { Handlers { on_point: handlers.on_point, ..Handlers::default() } };
+    let on_press = {
+        let (run, set_choice, shown) = (run.clone(), choice.setter(), drawn.layout.chosen_bar());
+        // The first press on a bar shows its node's slices, and the next opens the node's menu.
+        Callback::from(move |part| match part {
+            Part::Unit(Unit::Node(id)) if shown.is_some_and(|shown| shown != id) => {
+                set_choice.set(Some((id, run.clone())));
+                true
+            }
+            _ => false,
+        })
+    };
     let figure = html! {
         <div class="stage" ref={stage}>
             if let Some(still) = &*still { { static_figure("ring", still, ring::ring_description(run)) } } else {
@@ -71,14 +100,14 @@ pub(crate) fn RingView(props: &ViewProps) -> Html {
     };
     let companions = Companions {
         state: state.clone(),
-        keys: keys.clone(),
+        keys,
         highlighted,
         dispatch: dispatch.clone(),
         handlers: handlers.clone(),
     };
     let open = props.frame.as_ref().and_then(Frame::open);
     let drawer = open.map(|(tab, contents)| (contents.of_ring)(tab, &companions)).unwrap_or_default();
-    let results = Results { keys, user_keys: state.user_keys().cloned(), ..props.results.clone() };
+    let handlers = Handlers { on_press, ..handlers };
     let dock = widget_control(props, &results, nodes).unwrap_or_default();
     // Use the playground's full version of this view if it has loaded, otherwise the reduced one for widgets.
     let view = bundles::find(Pane::Ring).unwrap_or(&IN_WIDGETS);
