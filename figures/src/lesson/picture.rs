@@ -20,7 +20,8 @@ use quorate_model::{scenario::Pane, util::NodeId};
 pub(super) const WIDE: f64 = 600.0;
 pub(super) const NARROW: f64 = 296.0;
 const RING: f64 = 360.0;
-const RINGS: [(&str, Size); 2] = [
+/// The sizes of a ring that shows a key's name. That is in the smallest type, so a phone can't shrink the wide one.
+const RINGS_WITH_KEY: [(&str, Size); 2] = [
     ("ring wide", Size { width: RING, height: 390.0 }),
     ("ring narrow", Size { width: NARROW, height: 340.0 }),
 ];
@@ -249,7 +250,10 @@ fn rings(scene: &Scene, wish: &Wish<'_>) -> Vec<Element> {
     let draw = |(class, size): (&'static str, Size)| {
         labelled(Layout::new(run, options.clone(), size).picture(run, scene.results.keys.as_deref()), class)
     };
-    RINGS.into_iter().map(draw).collect()
+    if key == KeyRole::Hidden {
+        return vec![draw(("ring", Size { width: RING, height: RING }))];
+    }
+    RINGS_WITH_KEY.into_iter().map(draw).collect()
 }
 
 fn key_role(scene: &Scene, has_key: bool) -> KeyRole {

@@ -71,7 +71,7 @@ impl Bar {
     }
 }
 
-struct Bars<'a> {
+struct Chart<'a> {
     run: &'a Run,
     layout: &'a Layout,
     bars: Vec<Bar>,
@@ -95,13 +95,13 @@ pub(super) fn bars(run: &Run, layout: &Layout, area: Area) -> Element {
         full = full.max(now).max(before);
         bars.push(Bar { id: owned.id, now, before, value: super::ownership::value(run, owned, &[]) });
     }
-    let bars =
-        Bars { run, layout, folded: all.len() - bars.len(), bars, full, changed: super::changed_node(run) };
-    let drawn = if layout.is_wide { bars.as_rows(area) } else { bars.as_columns(area) };
+    let chart =
+        Chart { run, layout, folded: all.len() - bars.len(), bars, full, changed: super::changed_node(run) };
+    let drawn = if layout.is_wide { chart.as_rows(area) } else { chart.as_columns(area) };
     drawn.with("class", "share-bars")
 }
 
-impl Bars<'_> {
+impl Chart<'_> {
     fn slots(&self) -> f64 {
         (self.bars.len() + usize::from(self.folded > 0)) as f64
     }
@@ -123,7 +123,7 @@ impl Bars<'_> {
         span: &dyn Fn(f64, f64) -> Area,
         slot: Area,
     ) -> Element {
-        let Bars { run, layout, .. } = *self;
+        let Chart { run, layout, .. } = *self;
         let (hue, moved) = (layout.hues.paint(bar.id), self.change_paint(bar));
         let solid =
             (bar.now > 0.0).then(|| edged(rounded(span(0.0, bar.now), 5.0, hue), hue).with("class", "solid"));

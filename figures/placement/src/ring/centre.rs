@@ -105,10 +105,14 @@ impl Layout {
         let (body, ink) = marks::body(run, id, hue, (x, y), radius);
         let whole = name(run, id);
         let name = if text_width(&whole, SMALL, true) <= 1.6 * radius { whole } else { mark(&whole) };
-        let number = caption::share_of_node(run, id);
+        let is_running = ink == Paint::OnValue;
+        // A page with its own chart counts a sample of keys, which the exact share would seem to contradict.
+        let number = (!is_running || !self.options.is_bare).then(|| caption::share_of_node(run, id));
         let note = match token {
             Some(at) => Some(caption::range_in_degrees(run, at)),
-            None if ink == Paint::OnValue && super::shows_copies(run) => Some("with all copies".into()),
+            None if is_running && number.is_some() && super::shows_copies(run) => {
+                Some("with all copies".into())
+            }
             None => None,
         };
         let line = |down: f64, words: &str, most: f64| {
@@ -116,10 +120,10 @@ impl Layout {
         };
         Element::group()
             .with("class", "hub")
-            .children((ink == Paint::OnValue).then(|| halo((x, y), radius, hue)))
+            .children(is_running.then(|| halo((x, y), radius, hue)))
             .child(Element::group().with_part(Part::node(id)).child(body))
-            .child(line(-0.3, &name, 0.48))
-            .child(line(0.28, &number, 0.46).with("class", "large"))
+            .child(if number.is_some() { line(-0.3, &name, 0.48) } else { line(0.0, &name, 0.7) })
+            .children(number.map(|number| line(0.28, &number, 0.46).with("class", "large")))
             .children(note.map(|note| pill((x, y + radius + 6.0), &note, Look::plain(Paint::Soft))))
     }
 

@@ -36,7 +36,7 @@ pub fn walk(run: &Run, size: Size) -> Option<Element> {
     let close_up = CloseUp::new(run, [0.0, 0.0, width, height], true);
     Some(
         Element::svg((width, height), super::walk_title(run), super::why_text(run))
-            .child(close_up.draw(Hues::of(run))),
+            .child(close_up.draw(Hues::of(run).choosing(run.followed().owner()))),
     )
 }
 

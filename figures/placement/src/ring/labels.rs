@@ -62,8 +62,9 @@ pub(super) fn shares(run: &Run, keys: Option<&KeyCloud>, layout: &Layout, space:
     let mut rows =
         super::bars::rows(&all, layout.hues.chosen, if layout.hues.is_for_all() { all.len() } else { 0 });
     // The chosen node has the first pick of a place.
-    let first = rows.iter().position(|owned| Some(owned.id) == layout.hues.chosen);
-    rows.rotate_left(first.unwrap_or(0));
+    if let Some(chosen) = rows.iter().position(|owned| Some(owned.id) == layout.hues.chosen) {
+        rows.swap(0, chosen);
+    }
     for owned in rows {
         let own = (0..ring.len()).filter(|at| ring.node_at(*at) == owned.id);
         let Some(at) = own.max_by_key(|at| ring.range_len(*at)) else { continue };

@@ -176,7 +176,7 @@ fn why(run: &Run) -> Option<String> {
         count if count as usize >= now.nodes().len() => {
             " That node owns it. With all copies, every node here stores everything.".into()
         }
-        count => format!(" That node owns it, and {count} nodes store it. The picture shows owners."),
+        count => format!(" That node owns it, and {count} nodes store it. The slices show owners."),
     };
     match Change::of(run) {
         _ if run.racks().is_none() && now.nodes().iter().any(|node| now.is_down(node.id)) => Some(format!(
