@@ -74,7 +74,7 @@ fn every_hand_switches_a_rack_and_moves_a_copy_and_a_server() -> Outcome {
         let reader = hand.open(CLUSTER)?;
         hand.press(&reader, "r1")?;
         assert!(scenario(&reader)?.now().is_off(Unit::Rack(RackId(1))), "{hand:?}");
-        reader.says(".racks", "2 of 3")?;
+        reader.says(".racks", "no spare")?;
         hand.carry(&reader, "copy-1-2", "n5")?;
         assert_eq!(scenario(&reader)?.now().assigned()[0], [1, 5, 3].map(NodeId), "{hand:?}");
         hand.carry(&reader, "n5", "r3")?;

@@ -237,20 +237,21 @@ fn controls_change_placement_copies_nodes_and_racks() -> Outcome {
 }
 
 #[test]
-fn a_rack_and_a_node_can_be_taken_out_of_their_stacks() -> Outcome {
+fn a_rack_and_a_node_can_be_taken_out_of_their_piles() -> Outcome {
     let (reader, state) = open("three-hundred")?;
     let has =
         |part: &str| reader.js(&format!("return !!document.querySelector('.racks [data-part={part}]')"));
-    reader.size(390, 844)?;
-    reader.wait("a stack of racks", "!document.querySelector('.racks [data-part=r7]')")?;
+    // Ten racks have room on a wider phone.
+    reader.size(280, 844)?;
+    reader.wait("a pile of racks", "!document.querySelector('.racks [data-part=r7]')")?;
     assert_eq!([has("r7")?, has("n17")?], [false, false]);
     for (name, part) in [("rack r7", "r7"), ("n17", "n17")] {
-        let stacks = reader.js("return [...document.querySelectorAll('.racks [aria-label*=\"nodes. Press\"]')].map(it => it.dataset.part)")?;
-        let stacks: Vec<String> = serde_json::from_value(stacks).map_err(|_| "no stacks")?;
+        let piles = reader.js("return [...document.querySelectorAll('.racks [aria-label*=\"nodes. Press\"]')].map(it => it.dataset.part)")?;
+        let piles: Vec<String> = serde_json::from_value(piles).map_err(|_| "no piles")?;
         let button =
             format!("[...document.querySelectorAll('.menu button')].find(it => it.textContent === '{name}')");
-        for stack in &stacks {
-            reader.click_on(stack)?;
+        for pile in &piles {
+            reader.click_on(pile)?;
             reader.find(".menu")?;
             if reader.js(&format!("return !!{button}"))? == true {
                 break;
@@ -262,13 +263,13 @@ fn a_rack_and_a_node_can_be_taken_out_of_their_stacks() -> Outcome {
         reader.wait(name, &format!("document.querySelector('.racks [data-part={part}]')"))?;
     }
     reader.press("fold-again")?;
-    reader.wait("the stacks", "!document.querySelector('.racks [data-part=n17]')")?;
+    reader.wait("the piles", "!document.querySelector('.racks [data-part=n17]')")?;
     shows(&reader, &state)?;
     reader.check()
 }
 
 #[test]
-fn a_partition_is_outlined_and_listed_and_can_be_taken_out_of_a_dotted_row() -> Outcome {
+fn a_partition_is_outlined_and_listed_and_can_be_taken_out_of_the_fold() -> Outcome {
     let (reader, state) = open("two-dcs")?;
     let racks = racks(&state);
     let outlined = || reader.js("return document.querySelectorAll('.racks .chosen rect').length");
@@ -283,7 +284,7 @@ fn a_partition_is_outlined_and_listed_and_can_be_taken_out_of_a_dotted_row() -> 
     reader.hover(x, y)?;
     explains(worst)?;
     assert_eq!(outlined()?, 1);
-    let (x, y) = reader.centre(".racks [data-rest=true] circle")?;
+    let (x, y) = reader.centre(".racks .more-rows rect")?;
     reader.tap_at(x, y)?;
     let number: usize = reader.text(".menu [name=move]")?.parse().map_err(|_| "no number")?;
     reader.find(".menu [name=move]")?.click()?;

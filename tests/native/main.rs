@@ -31,6 +31,7 @@ mod papers;
 mod placement;
 mod plots;
 mod presets;
+mod rack_pictures;
 mod racks;
 mod raft;
 mod real_systems;

@@ -135,5 +135,5 @@ fn two_setups_keep_their_names_and_one_that_cannot_be_placed_gets_no_verdict() {
 fn a_redis_shard_needs_one_copy_whatever_the_level() {
     let address = "v=1&s=blank&nodes=6&racks=6&scheme=slots&parts=3&rf=2&place=redis&down=n4&show=racks";
     let [title, _, picture] = told(address);
-    assert!(title.contains("still work") && !picture.contains("copies running, needs 2"), "{title}");
+    assert!(title.contains("still work") && picture.contains("1 up, needs 1"), "{title}");
 }

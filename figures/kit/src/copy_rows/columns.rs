@@ -1,6 +1,6 @@
 //! Gives nodes their columns. It takes the first fold that fits, and no column is ever half down.
 
-use super::{Member, Servers, Span, label};
+use super::{Member, Panel, Servers, Span, TARGET, glyph, label};
 use crate::{
     board::Ink,
     text::{counted, joined},
@@ -8,8 +8,8 @@ use crate::{
 use core::ops::Range;
 use quorate_model::util::{OrderBy, distinct};
 
-/// The least width of anything that can be pressed.
-const TARGET: f64 = 24.0;
+/// With more nodes, a column is a rack. With more racks, it is a data centre.
+const MAX_COLUMNS: usize = 12;
 /// The note below the picture names at most this many racks and nodes.
 const MAX_NAMED: usize = 12;
 
@@ -18,16 +18,16 @@ enum Fold {
     Nodes,
     /// Long names stand upright.
     Upright,
-    /// The nodes of a rack are a stack. A few that are down keep their columns.
+    /// The nodes of a rack are a pile. A few that are down keep their columns.
     Racks,
-    /// Racks without a failure are one stack.
+    /// Racks without a failure are one pile.
     DamagedRacks,
     /// Only racks that are down keep their frames.
     FailedRacks,
     DataCentres,
     Cluster,
     /// Not even featured nodes have a column.
-    Stacks,
+    Piles,
 }
 
 const FOLDS: [Fold; 7] = [
@@ -43,9 +43,10 @@ const FOLDS: [Fold; 7] = [
 #[derive(Clone, Debug)]
 pub(super) struct Column {
     pub(super) nodes: Vec<u32>,
-    /// The lines of a single node's name.
-    pub(super) name: Vec<String>,
-    pub(super) is_upright: bool,
+    /// What its disc must show: the size of a pile, or the number in a name such as "n12". Empty for other names.
+    pub(super) number: String,
+    /// The lines of a name that stands upright.
+    pub(super) upright: Vec<String>,
     pub(super) middle: f64,
     pub(super) width: f64,
 }
@@ -80,11 +81,22 @@ fn grouped<K: Ord>(nodes: &[u32], key: impl Fn(u32) -> K) -> Vec<Vec<u32>> {
     sorted.chunk_by(|one, other| key(*one) == key(*other)).map(<[u32]>::to_vec).collect()
 }
 
-/// The width that a frame's name needs. A long one gets several lines.
+/// The width that a name needs. A long one gets several lines.
 fn name_width(name: &str) -> f64 {
     let whole = Ink::LABEL.width(name);
     let word = name.split_inclusive([' ', '-']).map(|word| Ink::LABEL.width(word)).fold(0.0, f64::max);
     whole.min(word.min(96.0).max(whole / 2.0 + 8.0)) + 4.0
+}
+
+/// The number in a name that says no more than that, such as "n12" or "Broker 12". Empty for any other name.
+fn number_in<'a>(name: &'a str, noun: &str) -> &'a str {
+    let number = label::last_digits(name);
+    let start = name[..name.len() - number.len()].trim_end();
+    if number.len() <= 4 && (start.is_empty() || start == "n" || start.eq_ignore_ascii_case(noun)) {
+        number
+    } else {
+        ""
+    }
 }
 
 fn all_on(servers: &Servers) -> Servers {
@@ -94,15 +106,26 @@ fn all_on(servers: &Servers) -> Servers {
 }
 
 impl Columns {
-    pub(super) fn new(servers: &Servers, span: Span) -> Self {
+    pub(super) fn new(servers: &Servers, span: Span, avoids_piles: bool) -> Self {
         let attempt = |fold| {
             let mut columns = Columns::folded(servers, span, fold);
             (columns.spread(), columns)
         };
-        // Looking at a fold takes time, so skip those that can't fit.
-        let may_fit = |fold: &Fold| *fold >= Fold::Racks || servers.nodes.len() as f64 * TARGET <= span.width;
-        let fitting = FOLDS.into_iter().filter(may_fit).map(attempt).find(|(fits, _)| *fits);
-        fitting.unwrap_or_else(|| attempt(Fold::Stacks)).1
+        let (nodes, racks) = (servers.nodes.len(), servers.racks.len());
+        // A single pile would show nothing, so the nodes of a single rack keep their columns if they can.
+        let keeps_nodes = nodes <= MAX_COLUMNS || racks == 1 || avoids_piles;
+        let is_allowed = |fold: &Fold| match fold {
+            Fold::Nodes | Fold::Upright => keeps_nodes && nodes as f64 * TARGET <= span.width,
+            Fold::Racks => racks <= MAX_COLUMNS || avoids_piles,
+            _ => true,
+        };
+        let fitting = FOLDS.into_iter().filter(is_allowed).map(attempt).find(|(fits, _)| *fits);
+        fitting.unwrap_or_else(|| attempt(Fold::Piles)).1
+    }
+
+    /// True if the columns of two panels can share one header.
+    pub(super) fn are_like(&self, other: &Columns, panels: &[Panel<'_>]) -> bool {
+        self.span == other.span && self.of_node == other.of_node && panels[0].servers == panels[1].servers
     }
 
     /// The same columns after some nodes were switched. `None` if anything else has changed, or if one would be half down.
@@ -166,7 +189,7 @@ impl Columns {
         let down = nodes.iter().filter(|node| servers.node(**node).is_down).count();
         let is_alone = |node: u32| {
             fold < Fold::Racks
-                || fold < Fold::Stacks && servers.featured.contains(&Member::Node(node))
+                || fold < Fold::Piles && servers.featured.contains(&Member::Node(node))
                 || fold < Fold::FailedRacks && servers.node(node).is_down && down <= 2
         };
         let key =
@@ -174,34 +197,39 @@ impl Columns {
         let (first, longest) = (self.all.len(), if self.span.is_wide() { 104.0 } else { 78.0 });
         for nodes in grouped(nodes, key) {
             let name = &servers.node(nodes[0]).name;
-            let (own, is_stack) = (Ink::SOFT.width(name), nodes.len() > 1);
-            let is_upright = !is_stack && fold > Fold::Nodes && own > 30.0;
-            let name = match (is_stack, is_upright) {
-                (true, _) => Vec::new(),
-                (_, true) => label::broken(name, Ink::SOFT, longest),
-                _ => vec![name.clone()],
+            let number = match nodes.len() {
+                // Next to piles, a bare number would read as a count.
+                1 if fold >= Fold::Racks => String::new(),
+                1 => number_in(name, servers.noun.one).into(),
+                count => counted(count as u64),
             };
-            let width = match (is_stack, is_upright) {
-                (true, _) => Ink::SOFT.width(servers.noun.many).max(Ink::SOFT.width("down")) + 2.0,
-                (_, true) => 15.0 * name.len() as f64 + 9.0,
-                _ => (own + 1.0).max(TARGET),
+            let is_upright = number.is_empty() && fold > Fold::Nodes && name_width(name) > 40.0;
+            let upright = if is_upright { label::broken(name, Ink::SOFT, longest) } else { Vec::new() };
+            let width = match (number.is_empty(), is_upright) {
+                (_, true) => 15.0 * upright.len() as f64 + 9.0,
+                (true, _) => name_width(name),
+                _ => 2.0 * glyph::radius_for(&number) + 2.0,
             };
+            // The copies in a pile can differ, and then they need room side by side.
+            let may_differ = nodes.len() > 1 && (fold > Fold::Racks || servers.has_laggards);
             for node in &nodes {
                 self.of_node[*node as usize] = self.all.len();
             }
-            self.all.push(Column { nodes, name, is_upright, middle: 0.0, width });
+            let width = width.max(if may_differ { 2.0 * TARGET } else { TARGET });
+            self.all.push(Column { nodes, number, upright, middle: 0.0, width });
         }
         if fold < Fold::Racks {
-            let widest = self.all[first..].iter().map(|it| it.width).fold(0.0, f64::max);
-            self.all[first..].iter_mut().for_each(|it| it.width = widest);
+            let widest = self.all[first..].iter().map(|column| column.width).fold(0.0, f64::max);
+            self.all[first..].iter_mut().for_each(|column| column.width = widest);
         }
     }
 
     /// Stretches the columns over the grid. False if they had to get narrower than they need.
     fn spread(&mut self) -> bool {
         let (mut x, right) = self.span.grid();
-        let (pad, gap) = if right - x > 450.0 { (3.0, 5.0) } else { (0.0, 3.0) };
-        let spaces = self.racks.len() as f64 * (2.0 * pad + gap) + (self.dcs.len() as f64 - 2.0) * gap;
+        let (pad, gap, dc_gap) = if right - x > 450.0 { (2.0, 7.0, 11.0) } else { (0.0, 3.0, 4.0) };
+        let spaces =
+            self.racks.len() as f64 * (2.0 * pad + gap) - gap + (self.dcs.len() as f64 - 1.0) * dc_gap;
         let scale = (right - x - spaces) / self.racks.iter().map(|rack| rack.width).sum::<f64>();
         for dc in &mut self.dcs {
             dc.left = x;
@@ -215,13 +243,18 @@ impl Columns {
                 }
                 x += pad + gap;
             }
-            (dc.width, x) = (x - gap - dc.left, x + gap);
+            (dc.width, x) = (x - gap - dc.left, x + dc_gap);
         }
         scale >= 1.0
     }
 
-    pub(super) fn has_stacks(&self) -> bool {
+    pub(super) fn has_piles(&self) -> bool {
         self.all.iter().any(|column| column.nodes.len() > 1)
+    }
+
+    /// The radius of the largest disc that fits into every column.
+    pub(super) fn radius(&self) -> f64 {
+        self.all.iter().map(|column| column.width / 2.0 - 1.0).fold(f64::INFINITY, f64::min)
     }
 
     /// Each column's nodes and its middle, from left to right.
@@ -269,7 +302,7 @@ impl Columns {
             let more = own.len().checked_sub(MAX_NAMED + 1).map(|more| format!("{} more", more + 1));
             (!own.is_empty()).then(|| format!("{start}: {}.", joined(&names.chain(more).collect::<Vec<_>>())))
         };
-        let all: Vec<String> = [("Down, in the dark stacks", true), ("Running, in the light stacks", false)]
+        let all: Vec<String> = [("Down, in the red piles", true), ("Running, in the piles", false)]
             .into_iter()
             .filter_map(sentence)
             .collect();

@@ -1,178 +1,242 @@
-//! Draws the servers in their racks and data centres, above their columns.
+//! Draws what lies above and behind the rows: brackets for data centres, cards for racks, and a disc or a pile for each column.
 
 use super::{
-    Member, Panel, Servers, Spot, WORDS,
+    Member, Servers, Spot,
     columns::{Column, Columns, Frame},
     glyph, label,
 };
 use crate::{
     board::{Area, Ink},
-    picture::{Element, Paint, px},
-    text::counted,
+    picture::{Element, Paint, Path, px},
+    shapes::{cross, dashed, line, outlined},
 };
 
-/// The room for a power symbol.
-const SWITCH: f64 = 19.0;
-
-pub(super) struct Header {
-    pub(super) element: Element,
-    pub(super) bottom: f64,
-    pub(super) spots: Vec<(Spot, Area)>,
-}
+/// How far each disc of a pile lies below the one in front of it.
+const LAYER: f64 = 4.0;
 
 /// The name of a rack or a data centre, as long as its frame allows.
 struct Name {
     lines: Vec<String>,
-    is_down: bool,
-    has_switch: bool,
+    ink: Ink,
+}
+
+/// The disc of a column.
+struct Head {
+    inside: String,
+    /// A name that doesn't fit inside.
+    above: Vec<String>,
+    radius: f64,
+}
+
+pub(super) struct Header<'a> {
+    servers: &'a Servers,
+    columns: &'a Columns,
+    dcs: Vec<Name>,
+    racks: Vec<Name>,
+    heads: Vec<Head>,
 }
 
 impl Name {
-    fn new(frame: &Frame, servers: &Servers, has_switches: bool) -> Self {
+    fn new(frame: &Frame, servers: &Servers, ink: Ink) -> Self {
         let is_down = servers.are_down(&frame.nodes);
+        let ink = Ink { paint: if is_down { Paint::Bad } else { Paint::Ink }, ..ink };
         let title = match frame.member {
+            _ if frame.name.is_empty() => return Name { lines: Vec::new(), ink },
             Some(Member::Rack(at)) => &servers.racks[at as usize].title,
             Some(Member::Dc(at)) => &servers.dcs[at as usize].title,
             Some(Member::Node(_)) | None => &frame.name,
         };
-        let has_switch = has_switches && frame.member.is_some() && !frame.name.is_empty();
         let down =
             |name: &String| (is_down && frame.member.is_some()).then(|| format!("{name} {}", servers.down));
-        let mut texts = [down(title), down(&frame.name), Some(title.clone()), Some(frame.name.clone())]
-            .into_iter()
-            .flatten();
-        let room = frame.width - 4.0 - if has_switch { SWITCH } else { 0.0 };
-        match texts.find(|text| Ink::LABEL.width(text) <= room) {
-            _ if frame.name.is_empty() => Name { lines: Vec::new(), is_down, has_switch },
-            Some(text) => Name { lines: vec![text], is_down, has_switch },
-            None => Name {
-                lines: label::broken(&frame.name, Ink::LABEL, frame.width - 3.0),
-                is_down,
-                has_switch: false,
-            },
+        let texts = [down(title), down(&frame.name), Some(title.clone()), Some(frame.name.clone())];
+        if let Some(text) = texts.into_iter().flatten().find(|text| ink.width(text) <= frame.width - 4.0) {
+            return Name { lines: vec![text], ink };
         }
+        let ink = Ink { size: Ink::LABEL.size, ..ink };
+        Name { lines: label::broken(&frame.name, ink, frame.width - 3.0), ink }
     }
 
-    fn draw(&self, frame: &Frame, top: f64) -> Element {
-        let ink = Ink { paint: if self.is_down { Paint::Bad } else { Paint::Ink }, ..Ink::LABEL };
-        let middle = frame.left + frame.width / 2.0 + if self.has_switch { SWITCH / 2.0 - 1.0 } else { 0.0 };
-        let switch = self.lines.first().filter(|_| self.has_switch).map(|text| {
-            let paint = if self.is_down { Paint::Bad } else { Paint::Soft };
-            glyph::power((middle - 0.47 * ink.width(text) - 10.0, top + 13.5), paint)
-        });
-        label::lines(&self.lines, ink, (middle, top + 17.5), "middle").children(switch)
+    fn draw(&self, frame: &Frame, baseline: f64) -> Element {
+        label::lines(&self.lines, self.ink, (frame.left + frame.width / 2.0, baseline), "middle")
     }
 }
 
-/// `caption` says what the labels of the rows are.
-pub(super) fn draw(
-    panel: &Panel<'_>,
-    columns: &Columns,
-    caption: &str,
-    top: f64,
-    has_switches: bool,
-) -> Header {
-    let (servers, span) = (&panel.servers, columns.span);
-    let names = |frames: &[Frame]| -> (Vec<Name>, f64) {
-        let names: Vec<Name> = frames.iter().map(|frame| Name::new(frame, servers, has_switches)).collect();
-        let lines = names.iter().map(|name| name.lines.len()).max().unwrap_or(0);
-        (names, if lines == 0 { 0.0 } else { 8.0 + label::LINE * lines as f64 })
-    };
-    let (dc_names, dc_height) = names(if servers.dcs.len() > 1 { &columns.dcs } else { &[] });
-    let (rack_names, rack_height) = names(if servers.racks.len() > 1 { &columns.racks } else { &[] });
-    let rack_top = top + if dc_height > 0.0 { dc_height + 4.0 } else { 1.0 };
-    let height = |column: &Column| match (column.nodes.len(), column.is_upright) {
-        (2.., _) => 48.0,
-        (_, true) => {
-            column.name.iter().map(|line| Ink::SOFT.width(line)).fold(0.0, f64::max)
-                + 6.0
-                + switch(has_switches)
-        }
-        _ => 28.0 + switch(has_switches),
-    };
-    let (node_top, node_height) =
-        (rack_top + rack_height, columns.all.iter().map(height).fold(0.0, f64::max));
-    let rule = label::broken(&panel.words.rule, Ink::SOFT, WORDS - 18.0);
-    let rule = if span.is_wide() { &rule[..] } else { &[] };
-    let caption = label::broken(caption, Ink::SOFT, span.labels - 4.0);
-    let bottom =
-        (node_top + node_height + 8.0).max(top + 8.0 + label::LINE * rule.len().max(caption.len()) as f64);
-    let (mut element, mut spots) = (Element::group(), Vec::new());
-    for (frame, name) in columns.dcs.iter().zip(&dc_names) {
-        let rule = Element::line(
-            (frame.left, top + dc_height),
-            (frame.left + frame.width, top + dc_height),
-            Paint::Edge,
-            1.0,
-        );
-        element = element.child(name.draw(frame, top)).child(rule);
-        spots.extend(frame.member.map(|dc| (Spot::Member(dc), [frame.left, top, frame.width, dc_height])));
-    }
-    for (frame, name) in columns.racks.iter().zip(&rack_names).filter(|(frame, _)| !frame.name.is_empty()) {
-        let plate = Element::rect((frame.left, rack_top), (frame.width, rack_height + node_height + 3.0));
-        let plate = plate.with("rx", "6").with("fill", Paint::Well).with("stroke", Paint::Line);
-        element = element.child(plate).child(name.draw(frame, rack_top));
-        let spot = frame.member.map_or_else(|| Spot::Stack(frame.nodes.clone()), Spot::Member);
-        spots.push((spot, [frame.left, rack_top, frame.width, rack_height]));
-    }
-    for column in &columns.all {
-        element = element.child(server(column, servers, (node_top, node_height), has_switches));
-        let spot = if let [node] = column.nodes[..] {
-            Spot::Member(Member::Node(node))
-        } else {
-            Spot::Stack(column.nodes.clone())
+fn heads(servers: &Servers, columns: &Columns) -> Vec<Head> {
+    let most = if columns.span.is_wide() { 24.0 } else { 17.0 };
+    // Discs only touch if they must.
+    let radius = (columns.radius() - 2.0).clamp(13.0, most).min(columns.radius());
+    let name = |column: &Column| servers.node(column.nodes[0]).name.as_str();
+    let nodes = || columns.all.iter().filter(|column| column.nodes.len() == 1);
+    // Next to piles, a short name may make its disc a little larger than theirs.
+    let room = |column: &Column| if columns.has_piles() { (column.width / 2.0 - 1.0).min(17.0) } else { 0.0 };
+    let are_inside = nodes().all(|column| glyph::radius_for(name(column)) <= radius.max(room(column)));
+    // "Broker 4" is worth a line above its number, but "n4" is not.
+    let has_words = nodes().all(|column| {
+        column.number.is_empty()
+            || name(column).contains(' ') && Ink::SOFT.width(name(column)) <= column.width
+    });
+    let head = |column: &Column| {
+        let (name, digits) = (name(column), label::last_digits(name(column)));
+        let (inside, above) = match () {
+            () if column.nodes.len() > 1 => (column.number.as_str(), Vec::new()),
+            () if are_inside => (name, Vec::new()),
+            () if !column.number.is_empty() => {
+                (digits, if has_words { vec![name.into()] } else { Vec::new() })
+            }
+            () => {
+                let level = || label::broken(name, Ink::SOFT, label::SLACK * (column.width - 3.0));
+                let above = if column.upright.is_empty() { level() } else { column.upright.clone() };
+                (if glyph::radius_for(digits) <= radius { digits } else { "" }, above)
+            }
         };
-        spots.push((spot, [column.middle - column.width / 2.0, node_top, column.width, node_height]));
-    }
-    let above = |lines: &[String], x: f64| {
-        label::lines(lines, Ink::SOFT, (x, bottom + 9.0 - label::LINE * lines.len() as f64), "start")
+        Head { inside: inside.into(), above, radius: radius.max(glyph::radius_for(inside)) }
     };
-    let element = element.child(above(&caption, span.left + 2.0)).child(above(rule, span.grid().1 + 14.0));
-    Header { element, bottom, spots }
+    columns.all.iter().map(head).collect()
 }
 
-const fn switch(has_switches: bool) -> f64 {
-    if has_switches { SWITCH } else { 0.0 }
-}
-
-/// A server, or a stack of them. One that is down is dark.
-fn server(column: &Column, servers: &Servers, (top, height): (f64, f64), has_switches: bool) -> Element {
-    let (x, is_down) = (column.middle, servers.are_down(&column.nodes));
-    let width = column.width - if column.width > 120.0 { 12.0 } else { 1.5 };
-    let (fill, edge, paint) = if is_down {
-        (Paint::Soft, Paint::Well, Paint::Paper)
-    } else {
-        (Paint::Paper, Paint::Edge, Paint::Ink)
-    };
-    let slab = |down: f64, height: f64| {
-        Element::rect((x - width / 2.0, top + down), (width, height))
-            .with("rx", "4")
-            .with("fill", fill)
-            .with("stroke", edge)
-    };
-    let ink = Ink { paint, ..Ink::SOFT };
-    if column.nodes.len() > 1 {
-        let middle = top + 4.0 + height / 2.0;
-        return Element::group()
-            .children([slab(0.0, 20.0), slab(4.0, 20.0), slab(8.0, height - 8.0)])
-            .child(
-                Ink { is_bold: true, ..ink }.centred((x, middle - 3.0), &counted(column.nodes.len() as u64)),
-            )
-            .child(ink.centred((x, middle + 13.0), if is_down { "down" } else { servers.noun.many }));
-    }
-    let middle = top + (height - switch(has_switches)) / 2.0;
-    let line = |(at, line): (usize, &String)| {
-        if !column.is_upright {
-            return ink.centred((x, middle + 5.0), line);
+impl<'a> Header<'a> {
+    /// A header that `is_bare` has only the cards, because the one above it names the same columns.
+    pub(super) fn new(servers: &'a Servers, columns: &'a Columns, is_bare: bool) -> Self {
+        let ink = if columns.span.is_wide() { Ink::TITLE } else { Ink::LABEL };
+        let names = |frames: &[Frame], count: usize| -> Vec<Name> {
+            let shown = if count > 1 && !is_bare { frames } else { &[] };
+            shown.iter().map(|frame| Name::new(frame, servers, ink)).collect()
+        };
+        let (dcs, racks) =
+            (names(&columns.dcs, servers.dcs.len()), names(&columns.racks, servers.racks.len()));
+        Header {
+            servers,
+            columns,
+            dcs,
+            racks,
+            heads: if is_bare { Vec::new() } else { heads(servers, columns) },
         }
-        let x = x + 4.5 + 15.0 * (at as f64 - (column.name.len() - 1) as f64 / 2.0);
-        ink.centred((x, middle + 1.0), line)
-            .with("transform", format!("rotate(-90 {} {})", px(x), px(middle + 1.0)))
+    }
+
+    /// The heights of the data centres' names, the racks' names, the nodes' names and the discs.
+    fn heights(&self) -> [f64; 4] {
+        let air = if self.columns.span.is_wide() { 13.0 } else { 7.0 };
+        let of_names = |names: &[Name], otherwise: f64| {
+            let lines = names.iter().map(|name| name.lines.len()).max().unwrap_or(0);
+            if lines == 0 { otherwise } else { air + label::LINE * lines as f64 }
+        };
+        let (mut names, mut discs) = (0.0_f64, 0.0_f64);
+        for (head, column) in self.heads.iter().zip(&self.columns.all) {
+            let is_upright = !column.upright.is_empty() && !head.above.is_empty();
+            let level = label::LINE * head.above.len() as f64;
+            names = names.max(if is_upright { label::widest(&head.above, Ink::SOFT) + 4.0 } else { level });
+            discs = discs.max(2.0 * head.radius + 3.0);
+        }
+        [
+            of_names(&self.dcs, 1.0),
+            of_names(&self.racks, if self.heads.is_empty() { 2.0 } else { air }),
+            names,
+            discs,
+        ]
+    }
+
+    pub(super) fn height(&self) -> f64 {
+        let piles = if self.columns.has_piles() && !self.heads.is_empty() { 2.0 * LAYER } else { 0.0 };
+        self.heights().iter().sum::<f64>() + piles + 1.0
+    }
+
+    /// The cards reach down to `bottom`.
+    pub(super) fn draw(&self, top: f64, bottom: f64, spots: &mut Vec<(Spot, Area)>) -> Element {
+        let [dc_height, rack_height, name_height, disc_height] = self.heights();
+        let (rack_top, is_wide) = (top + dc_height, self.columns.span.is_wide());
+        let (node_top, baseline) = (rack_top + rack_height, if is_wide { 21.0 } else { 17.0 });
+        let mut frames = Element::group().with("class", "frames");
+        for (frame, name) in self.columns.dcs.iter().zip(&self.dcs) {
+            frames = frames
+                .child(bracket(frame, name, top + baseline - 7.0))
+                .child(name.draw(frame, top + baseline - 2.0));
+            spots
+                .extend(frame.member.map(|dc| (Spot::Member(dc), [frame.left, top, frame.width, dc_height])));
+        }
+        for frame in &self.columns.racks {
+            frames = frames.child(self.card(frame, rack_top, bottom));
+        }
+        for (frame, name) in
+            self.columns.racks.iter().zip(&self.racks).filter(|(_, name)| !name.lines.is_empty())
+        {
+            frames = frames.child(name.draw(frame, rack_top + baseline));
+            let spot = frame.member.map_or_else(|| Spot::Pile(frame.nodes.clone()), Spot::Member);
+            spots.push((spot, [frame.left, rack_top, frame.width, rack_height]));
+        }
+        let middle = node_top + name_height + disc_height / 2.0;
+        let mut nodes = Element::group().with("class", "machines");
+        for (head, column) in self.heads.iter().zip(&self.columns.all) {
+            nodes = nodes.child(self.head(head, column, middle, node_top + name_height));
+            let spot = match column.nodes[..] {
+                [node] => Spot::Member(Member::Node(node)),
+                _ => Spot::Pile(column.nodes.clone()),
+            };
+            spots.push((
+                spot,
+                [column.middle - column.width / 2.0, node_top, column.width, name_height + disc_height],
+            ));
+        }
+        let threads = [false, true].map(|is_down| self.threads(is_down, middle + 6.0, bottom - 10.0));
+        Element::group().child(frames).children(threads).child(nodes)
+    }
+
+    fn card(&self, frame: &Frame, top: f64, bottom: f64) -> Element {
+        let corner = if self.columns.span.is_wide() { 16.0 } else { 12.0 };
+        let card = Element::rect((frame.left, top), (frame.width, bottom - top)).with("rx", corner);
+        if self.servers.are_down(&frame.nodes) {
+            let tinted = card.with("fill", Paint::Bad).with("fill-opacity", ".06");
+            return dashed(outlined(tinted, Paint::Bad, 1.5), Some("5 6"));
+        }
+        outlined(card.with("fill", Paint::Card), Paint::Line, 1.5)
+    }
+
+    /// The lines below all nodes that are down, or below all others.
+    fn threads(&self, is_down: bool, top: f64, bottom: f64) -> Element {
+        let columns =
+            self.columns.all.iter().filter(|column| self.servers.are_down(&column.nodes) == is_down);
+        let add = |path: Path, column: &Column| path.to((column.middle, top)).line((column.middle, bottom));
+        dashed(line(columns.fold(Path::default(), add), Paint::Line, 1.5), is_down.then_some("2 5"))
+    }
+
+    /// A node or a pile around `y`. A name above it ends at `name_bottom`.
+    fn head(&self, head: &Head, column: &Column, y: f64, name_bottom: f64) -> Element {
+        let (x, is_down) = (column.middle, self.servers.are_down(&column.nodes));
+        let layers: &[f64] = if column.nodes.len() > 1 { &[2.0 * LAYER, LAYER, 0.0] } else { &[0.0] };
+        let mut drawn = Element::group();
+        for depth in layers {
+            drawn = drawn.child(glyph::node(is_down, (x, y + depth), head.radius));
+        }
+        if !head.inside.is_empty() {
+            let paint = if is_down { Paint::Soft } else { Paint::Ink };
+            drawn = drawn.child(glyph::label(&head.inside, (x, y), head.radius, paint));
+            drawn = if is_down { drawn.children(glyph::down_sign((x, y), head.radius)) } else { drawn };
+        } else if is_down {
+            drawn = drawn.child(cross((x, y), 0.32 * head.radius, Paint::Bad, 2.2));
+        }
+        let count = head.above.len() as f64;
+        for (at, text) in head.above.iter().enumerate() {
+            drawn = drawn.child(if column.upright.is_empty() {
+                Ink::SOFT.centred((x, name_bottom - 5.0 - label::LINE * (count - 1.0 - at as f64)), text)
+            } else {
+                let foot = (x + 4.5 + 15.0 * (at as f64 - (count - 1.0) / 2.0), name_bottom - 4.0);
+                Ink::SOFT
+                    .text(foot, text)
+                    .with("transform", format!("rotate(-90 {} {})", px(foot.0), px(foot.1)))
+            });
+        }
+        drawn
+    }
+}
+
+/// The two arms to the sides of a data centre's name.
+fn bracket(frame: &Frame, name: &Name, y: f64) -> Element {
+    let middle = frame.left + frame.width / 2.0;
+    let (inner, outer) = (label::widest(&name.lines, name.ink) / 2.0 + 6.0, frame.width / 2.0 - 4.0);
+    let arm = |path: Path, side: f64| {
+        path.to((middle + side * inner, y))
+            .line((middle + side * outer, y))
+            .line((middle + side * outer, y + 7.0))
     };
-    let switch = has_switches
-        .then(|| glyph::power((x, top + height - 11.5), if is_down { paint } else { Paint::Soft }));
-    Element::group()
-        .child(slab(0.0, height))
-        .children(column.name.iter().enumerate().map(line))
-        .children(switch)
+    let arms = if inner + 4.0 < outer { arm(arm(Path::default(), -1.0), 1.0) } else { Path::default() };
+    line(arms, if name.ink.paint == Paint::Bad { Paint::Bad } else { Paint::Edge }, 1.5)
 }

@@ -1,6 +1,6 @@
 //! The input of the picture. Nodes, racks, data centres and partitions are indexes.
 
-use crate::text::Noun;
+use crate::{picture::Paint, text::Noun};
 use quorate_model::util::Count;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,6 +39,8 @@ pub struct Servers {
     pub nodes: Vec<Server>,
     /// These are folded last: what the headline names, and what the reader has picked.
     pub featured: Vec<Member>,
+    /// True if some copies are [behind](Mark::Behind).
+    pub has_laggards: bool,
 }
 
 impl Servers {
@@ -70,9 +72,8 @@ impl Servers {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
-    Leader,
     Running,
     /// It runs, but is not up to date.
     Behind,
@@ -87,6 +88,8 @@ pub enum Mark {
 pub struct Copy {
     pub node: u32,
     pub mark: Mark,
+    /// True if it gets a crown.
+    pub is_leader: bool,
     /// True if the last change put it here.
     pub is_new: bool,
 }
@@ -119,8 +122,8 @@ pub struct Fate {
 /// A need of the whole cluster, such as a majority of Redis's masters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterNeed {
-    /// "Masters"
-    pub label: &'static str,
+    /// What its nodes are called.
+    pub noun: Noun,
     /// The words for the verdict: if the need is met, and if it isn't.
     pub verdicts: [&'static str; 2],
     pub nodes: Vec<u32>,
@@ -130,6 +133,7 @@ pub struct ClusterNeed {
 pub trait Placement {
     /// The number of partitions.
     fn count(&self) -> u32;
+    /// A number, or the name that its system gives it.
     fn name(&self, partition: u32) -> String;
     fn weight(&self, partition: u32) -> Count;
     /// An index into the panel's `fates`.
@@ -138,25 +142,16 @@ pub trait Placement {
     fn copies(&self, partition: u32, copies: &mut Vec<Copy>);
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Leaders {
-    None,
-    /// They are marked, under this name, unless that needs many more rows.
-    IfRoom(&'static str),
-    Always(&'static str),
-}
-
 /// A system's words.
 #[derive(Clone, Debug)]
 pub struct Words {
     pub partition: Noun,
-    pub leaders: Leaders,
-    /// The state of a copy that counts: "running" or "in sync".
+    /// The state of a copy that counts: "up" or "in sync".
     pub counts: &'static str,
-    /// The name of [`Mark::Behind`].
+    /// The words for [`Mark::Behind`], such as "not in sync".
     pub behind: &'static str,
-    /// "QUORUM needs a majority of the copies"
-    pub rule: String,
+    /// The colour of a verdict that finds no harm. Green promises that requests work.
+    pub unharmed: Paint,
     /// False if a spare copy doesn't mean that another node may fail.
     pub tells_spare: bool,
     /// False if nobody knows how much data each partition has. They are then counted.
@@ -169,12 +164,32 @@ pub struct Panel<'a> {
     pub fates: Vec<Fate>,
     pub need: Option<ClusterNeed>,
     pub words: Words,
-    /// Partitions that get a row of their own.
+    /// Partitions that are never folded.
     pub pinned: Vec<u32>,
     /// Rows with a copy on one of these nodes come first.
     pub first_nodes: Vec<u32>,
+    /// False if no copy is new or gone, which saves looking at all of them.
+    pub has_moves: bool,
     /// The name of the placement, and its result. They only appear in a comparison.
     pub title: String,
     pub result: String,
     pub is_bad: bool,
+}
+
+impl Panel<'_> {
+    /// A partition's copies as the picture marks them.
+    pub(super) fn copies(&self, partition: u32, has_moves: bool) -> Vec<Copy> {
+        let mut copies = Vec::new();
+        self.placement.copies(partition, &mut copies);
+        copies.retain(|copy| has_moves || copy.mark != Mark::Gone);
+        let fate = &self.fates[self.placement.fate(partition)];
+        for copy in &mut copies {
+            copy.is_new &= has_moves;
+            let is_ignored = fate.is_local && fate.dc != Some(self.servers.node(copy.node).dc);
+            if is_ignored && matches!(copy.mark, Mark::Running | Mark::Behind) {
+                copy.mark = Mark::Idle;
+            }
+        }
+        copies
+    }
 }

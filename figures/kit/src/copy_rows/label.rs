@@ -6,6 +6,9 @@ use quorate_model::util::{Count, Share};
 /// The distance between two lines.
 pub const LINE: f64 = 17.0;
 
+/// Widths are estimated about a tenth too large. Words without a box around them may take this much of their room.
+pub(super) const SLACK: f64 = 1.08;
+
 /// Breaks a text into lines: between clauses, else after a space, else after punctuation, else anywhere.
 pub fn broken(text: &str, ink: Ink, width: f64) -> Vec<String> {
     let (mut lines, mut rest) = (Vec::new(), text.trim());
@@ -33,6 +36,16 @@ pub fn broken(text: &str, ink: Ink, width: f64) -> Vec<String> {
 pub fn lines(lines: &[String], ink: Ink, (x, y): (f64, f64), anchor: &'static str) -> Element {
     let line = |(at, line): (usize, &String)| ink.text((x, y + LINE * at as f64), line);
     Element::group().with("text-anchor", anchor).children(lines.iter().enumerate().map(line))
+}
+
+/// The width of the widest line.
+pub(super) fn widest(lines: &[String], ink: Ink) -> f64 {
+    lines.iter().map(|line| ink.width(line)).fold(0.0, f64::max)
+}
+
+/// The digits at the end of a name.
+pub(super) fn last_digits(name: &str) -> &str {
+    &name[name.trim_end_matches(|letter: char| letter.is_ascii_digit()).len()..]
 }
 
 /// A share in at most five characters. It only says 0% and 100% if that is exact.

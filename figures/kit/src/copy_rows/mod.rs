@@ -1,49 +1,58 @@
-//! The picture of a placement: nodes are columns, a partition is a row that joins its copies, and rows with one fate form a band
-//! that says why once. The rack view draws scenarios with it, and "Check your own cluster" real clusters.
+//! The picture of a placement. Nodes are columns on the cards of their racks, and a partition is a row that joins its copies. Rows
+//! with one outcome form a group, and the worst comes first. The rack view draws scenarios with it, and "Check your own cluster" real
+//! clusters.
 //!
 //! It decides nothing about a cluster: copies, leaders and needs come from a [`Placement`]. If the room is short, it folds nodes
-//! into stacks and rows into a dotted row, and never makes anything smaller.
+//! into piles and rows into a count, and never makes the type smaller.
 
-mod bands;
 mod body;
 mod columns;
+mod fit;
 pub mod glyph;
+mod groups;
 mod header;
 mod input;
 pub mod label;
-mod legend;
+mod notes;
+mod row;
+mod verdict;
 
 pub use columns::Columns;
+pub use groups::FEW;
 pub use input::{
-    ClusterNeed, Copy, Fate, Leaders, Mark, Member, Panel, Place, Placement, Server, Servers, Severity, Words,
+    ClusterNeed, Copy, Fate, Mark, Member, Panel, Place, Placement, Server, Servers, Severity, Words,
 };
-pub use legend::legend;
 
 use crate::{
     board::{Area, Ink},
     picture::{Element, Paint, Room},
 };
-use bands::Bands;
 use body::Body;
+use fit::Sizes;
+use groups::Groups;
+use header::Header;
 
-/// From this width on, a band's words are next to its rows. Below it, they are above them.
-const WIDE: f64 = 700.0;
-/// The width of those words.
-const WORDS: f64 = 232.0;
+/// From this width on, a group's verdict is next to its rows. Below it, it is above them.
+const WIDE: f64 = 560.0;
+/// The width of those verdicts.
+const VERDICTS: f64 = 196.0;
 /// From this width on, two placements are side by side.
 const SIDE_BY_SIDE: f64 = 760.0;
-const GAP: f64 = 24.0;
-const FOOT: f64 = 28.0;
+/// The space between them.
+const BETWEEN: f64 = 24.0;
+/// The least size of anything that can be pressed.
+const TARGET: f64 = 24.0;
+/// The height that a picture may take if its room sets no limit.
+const USUAL_HEIGHT: f64 = 540.0;
 
 /// Something in the picture that a page can make a button.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Spot {
     Member(Member),
     /// The nodes that share a column.
-    Stack(Vec<u32>),
-    /// The partitions of a row.
+    Pile(Vec<u32>),
+    /// The partition of a row, or those that are folded into a count.
     Row(Vec<u32>),
-    /// A copy of the first partition of a row.
     Copy {
         partition: u32,
         node: u32,
@@ -52,12 +61,14 @@ pub enum Spot {
 
 #[derive(Default)]
 pub struct Options<'a> {
-    /// False for a still picture.
-    pub has_switches: bool,
-    /// Adds a row with each node's share of the data.
+    /// Says below a wide picture what a row is.
+    pub has_caption: bool,
+    /// Gives every node a column if they fit, however many there are. It is for pages on which piles don't open.
+    pub avoids_piles: bool,
+    /// Adds each node's share of the data.
     pub has_shares: bool,
-    /// More entries for the legend. Their marks are centred on (0, 0).
-    pub legend: Vec<(Element, String)>,
+    /// More sentences for below the picture.
+    pub notes: Vec<String>,
     /// An earlier drawing, whose columns are kept if they still suit the cluster.
     pub earlier: Option<&'a Drawing>,
 }
@@ -73,108 +84,84 @@ pub struct Drawing {
 pub struct DrawnPanel {
     pub columns: Columns,
     pub spots: Vec<(Spot, Area)>,
-    /// Each solid row, by its first partition.
-    rows: Vec<(u32, Area)>,
-    has_leaders: bool,
+    sizes: Sizes,
 }
 
-/// Where a panel is, from left to right: labels, columns and, if it is wide, the words of its bands.
+/// Where a panel is. From left to right, it has long names of partitions, the columns and, if it is wide, the verdicts.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Span {
     left: f64,
     width: f64,
-    labels: f64,
+    names: f64,
 }
 
 impl Span {
     fn is_wide(self) -> bool {
-        self.width >= WIDE
+        self.width - self.names >= WIDE
     }
 
     fn right(self) -> f64 {
         self.left + self.width
     }
 
+    /// The left and right edge of the columns.
     fn grid(self) -> (f64, f64) {
-        (self.left + self.labels, self.right() - if self.is_wide() { WORDS } else { 1.0 })
+        (self.left + self.names + 1.0, self.right() - if self.is_wide() { VERDICTS } else { 1.0 })
     }
 }
 
 /// Draws one placement, or compares two.
 pub fn draw(panels: &[Panel<'_>], room: Room, options: &Options<'_>) -> Drawing {
     let is_beside = panels.len() > 1 && room.width >= SIDE_BY_SIDE;
-    let width = if is_beside { (room.width - GAP) / 2.0 } else { room.width };
-    let labels = bands::Labels::new(panels, width);
-    let span = |at: usize| Span {
-        left: if is_beside { (width + GAP) * at as f64 } else { 0.0 },
-        width,
-        labels: labels.width,
-    };
-    let columns = |(at, panel): (usize, &Panel<'_>)| {
+    let width = if is_beside { (room.width - BETWEEN) / 2.0 } else { room.width };
+    let (mut groups, mut columns) = (Vec::new(), Vec::new());
+    for (at, panel) in panels.iter().enumerate() {
+        let own = Groups::new(panel, if is_beside { (width + BETWEEN) * at as f64 } else { 0.0 }, width);
         let earlier = options.earlier.and_then(|drawing| drawing.panels.get(at));
-        let kept = earlier.and_then(|it| it.columns.kept_for(&panel.servers, span(at)));
-        kept.unwrap_or_else(|| Columns::new(&panel.servers, span(at)))
-    };
-    let columns: Vec<Columns> = panels.iter().enumerate().map(columns).collect();
-    let sorted = |may_lead: bool| -> Vec<Bands> {
-        panels.iter().zip(&columns).map(|(it, columns)| Bands::new(it, columns, may_lead)).collect()
-    };
-    let mut bands = sorted(true);
-    if bands.windows(2).any(|pair| pair[0].has_leaders != pair[1].has_leaders) {
-        bands = sorted(false);
+        let kept = earlier.and_then(|earlier| earlier.columns.kept_for(&panel.servers, own.span));
+        columns.push(kept.unwrap_or_else(|| Columns::new(&panel.servers, own.span, options.avoids_piles)));
+        groups.push(own);
     }
     // One above the other, two placements of the same nodes share a header.
-    let is_shared = !is_beside && panels.len() > 1 && panels[0].servers == panels[1].servers;
-    let header = |at: usize, top: f64| {
-        header::draw(&panels[at], &columns[at], &labels.caption(&panels[at]), top, options.has_switches)
-    };
-    let notes = panels.first().and_then(|panel| columns[0].unseen(&panel.servers));
-    let notes = notes.map_or_else(Vec::new, |text| label::broken(&text, Ink::SOFT, room.width - 12.0));
-    let key = |marks: &[Mark], has_rest: bool, top: f64| {
-        let own = panels.first().map(|panel| legend::entries(&panel.words, marks, has_rest));
-        legend(own.into_iter().flatten().chain(options.legend.iter().cloned()), top, room.width)
-    };
-    let fixed = |at: usize| {
-        let head = if is_shared && at > 0 { 0.0 } else { header(at, 0.0).bottom };
-        head + title(panels, at, span(at), 0.0).1 + if options.has_shares { FOOT } else { 0.0 }
-    };
-    let all_marks: Vec<Mark> = bands.iter().flat_map(|it| it.marks.iter().copied()).collect();
-    let below =
-        key(&all_marks, bands.iter().any(Bands::may_have_rest), 0.0).1 + label::LINE * notes.len() as f64;
-    let height = room.height.unwrap_or(if room.width >= WIDE { 625.0 } else { 560.0 }) - below;
-    let pitch = if is_beside {
-        let each = (0..panels.len()).map(|at| bands::deal(&mut bands[at..=at], span(at), height - fixed(at)));
-        each.fold(f64::INFINITY, f64::min)
+    let is_shared = !is_beside && panels.len() > 1 && columns[0].are_like(&columns[1], panels);
+    let header = |at: usize| Header::new(&panels[at].servers, &columns[at], is_shared && at > 0);
+    let headers: Vec<Header<'_>> = (0..panels.len()).map(header).collect();
+    let foot = if options.has_shares { body::SHARES } else { 0.0 };
+    let fixed =
+        |at: usize| title(panels, at, columns[at].span, 0.0).1 + headers[at].height() + body::END + foot;
+    let notes = notes::lines(&groups, &columns, options, room.width);
+    let below = label::LINE * notes.len() as f64 + if notes.is_empty() { 1.0 } else { 8.0 };
+    let height = room.height.unwrap_or(USUAL_HEIGHT) - below;
+    let sizes = if is_beside {
+        let heights = [height - fixed(0), height - fixed(1)];
+        fit::side_by_side(&mut groups, &columns, heights, room)
     } else {
-        bands::deal(&mut bands, span(0), height - (0..panels.len()).map(fixed).sum::<f64>())
+        fit::stacked(&mut groups, &columns, height - (0..panels.len()).map(fixed).sum::<f64>(), room)
     };
-    // A picture of any height has no room to fill.
-    let pitch = if room.height.is_some() { pitch } else { pitch.min(32.0) };
 
     let (mut layer, mut drawn, mut bottom) = (Element::group(), Vec::new(), 0.0_f64);
+    let tallest = groups.iter().map(|groups| groups.height(sizes)).fold(0.0, f64::max);
     for (at, panel) in panels.iter().enumerate() {
-        let (mut y, mut spots) = (if is_beside { 0.0 } else { bottom }, Vec::new());
-        let mut group = Element::group().with("class", "cluster");
-        for is_header in [is_shared, !is_shared] {
-            if !is_header {
-                let (element, height) = title(panels, at, span(at), y);
-                (group, y) = (group.child(element), y + height);
-            } else if !is_shared || at == 0 {
-                let head = header(at, y);
-                (group, y, spots) = (group.child(head.element), head.bottom, head.spots);
-            }
-        }
-        let body = Body { panel, columns: &columns[at], bands: &bands[at], labels: &labels, pitch };
-        let body = body.draw(y, options.has_shares);
-        spots.extend(body.spots);
-        let has_leaders = bands[at].has_leaders;
-        drawn.push(DrawnPanel { columns: columns[at].clone(), spots, rows: body.rows, has_leaders });
-        (layer, bottom) = (layer.child(group.child(body.element)), bottom.max(body.bottom));
+        let (top, mut spots) = (if is_beside { 0.0 } else { bottom }, Vec::new());
+        let (title, title_height) = title(panels, at, columns[at].span, top);
+        let rows_top = top + title_height + headers[at].height();
+        let end = rows_top + if is_beside { tallest } else { groups[at].height(sizes) } + body::END;
+        let body = Body { panel, columns: &columns[at], groups: &groups[at], sizes };
+        let cluster = Element::group()
+            .with("class", "cluster")
+            .child(title)
+            .child(headers[at].draw(top + title_height, end, &mut spots))
+            .child(body.draw(rows_top, &mut spots))
+            .children(options.has_shares.then(|| body.shares(end)));
+        drawn.push(DrawnPanel { columns: columns[at].clone(), spots, sizes });
+        (layer, bottom) = (layer.child(cluster), bottom.max(end + foot));
     }
-    let notes = (label::lines(&notes, Ink::SOFT, (6.0, bottom + 17.0), "start"), notes.len());
-    let (key, height) =
-        key(&all_marks, bands.iter().any(Bands::has_rest), bottom + label::LINE * notes.1 as f64);
-    Drawing { layer: layer.child(notes.0).child(key), size: (room.width, height), panels: drawn }
+    let layer = layer.child(label::lines(&notes, Ink::SOFT, (4.0, bottom + 20.0), "start"));
+    Drawing {
+        layer: layer.with("stroke-linecap", "round"),
+        size: (room.width, bottom + below),
+        panels: drawn,
+    }
 }
 
 /// The name and the result of one of two placements, and their height.
@@ -186,19 +173,16 @@ fn title(panels: &[Panel<'_>], at: usize, span: Span, top: f64) -> (Element, f64
     let down = if ink.width(title) + ink.width(result) + 20.0 > span.width { 18.0 } else { 0.0 };
     let result_ink = Ink { paint: if *is_bad { Paint::Bad } else { Paint::Ink }, ..ink };
     let words = Element::group()
-        .child(ink.text((span.left + 6.0, top + 20.0), title))
-        .child(result_ink.ending((span.right() - 6.0, top + 20.0 + down), result));
-    (words, 28.0 + down)
+        .child(ink.text((span.left + 6.0, top + 18.0), title))
+        .child(result_ink.ending((span.grid().1 - 6.0, top + 18.0 + down), result));
+    (words, 25.0 + down)
 }
 
 impl DrawnPanel {
-    /// The area of the row that begins with this partition.
-    pub fn row(&self, partition: u32) -> Option<Area> {
-        self.rows.iter().find(|(first, _)| *first == partition).map(|(_, area)| *area)
-    }
-
     /// Draws a partition of a changed placement over its row, with its new verdict. The other rows hold still during a drag.
     pub fn preview(&self, panel: &Panel<'_>, partition: u32) -> Option<Element> {
-        Some(body::preview(panel, &self.columns, (partition, self.has_leaders), self.row(partition)?))
+        let is_its_row = |spot: &Spot| matches!(spot, Spot::Row(all) if all[..] == [partition]);
+        let (_, area) = self.spots.iter().find(|(spot, _)| is_its_row(spot))?;
+        Some(row::Row { panel, columns: &self.columns, sizes: self.sizes }.preview(partition, *area))
     }
 }

@@ -3,6 +3,7 @@
 
 mod bar;
 mod columns;
+mod marks;
 mod picture;
 mod text;
 

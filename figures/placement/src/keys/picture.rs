@@ -1,10 +1,14 @@
 //! Lays out the bands. A band that doesn't fit keeps its heading and its total, and opens when it is pressed.
 
-use super::{columns::Columns, text};
+use super::{
+    columns::Columns,
+    marks::{self, owner},
+    text,
+};
 use crate::picture::{Element, Paint, Part, Room};
 use quorate_kit::{
     board::Ink,
-    copy_rows::{self, Mark, glyph, label},
+    copy_rows::{Mark, glyph, label},
 };
 use quorate_model::{
     key_moves::{Band, Comparison, KeyPlace},
@@ -80,11 +84,6 @@ pub(super) fn draw(
         .children([header, bands, legend])
 }
 
-/// The ring around a key's first copy.
-fn owner(at: (f64, f64)) -> Element {
-    glyph::ring(at, 9.2, Paint::Ink)
-}
-
 impl Layout<'_> {
     fn is_wide(&self) -> bool {
         self.width >= WIDE
@@ -94,19 +93,15 @@ impl Layout<'_> {
         let places = || self.comparison.bands.iter().flat_map(|band| &band.places);
         let has_moves = places().any(|place| place.before != place.now);
         let is_down = |id: &NodeId| self.run.scenario().now().is_down(*id);
-        let mark = |mark| glyph::copy(mark, (0.0, 0.0), Paint::Soft, "");
+        let mark = |mark| marks::copy(mark, false, (0.0, 0.0));
         let entries = [
             Some((mark(Mark::Running), if has_moves { "stays" } else { "a copy of the key" })),
             places().any(|place| place.now.len() > 1).then(|| (owner((0.0, 0.0)), "owner")),
             has_moves.then(|| (mark(Mark::Gone), "was here")),
-            has_moves.then(|| (glyph::dot((0.0, 0.0), glyph::MOVED), "new here")),
+            has_moves.then(|| (marks::copy(Mark::Running, true, (0.0, 0.0)), "new here")),
             places().any(|place| place.now.iter().any(is_down)).then(|| (mark(Mark::Down), "down")),
         ];
-        copy_rows::legend(
-            entries.into_iter().flatten().map(|(mark, text)| (mark, text.into())),
-            top,
-            self.width,
-        )
+        marks::legend(entries.into_iter().flatten(), top, self.width)
     }
 
     /// A band and its bottom edge.
@@ -222,9 +217,9 @@ impl Layout<'_> {
         let (first, last) =
             place.now.iter().map(x).fold((f64::MAX, 0.0_f64), |(first, last), x| (first.min(x), last.max(x)));
         let moves = lost.iter().zip(&gained).filter(|(old, new)| (x(old) - x(new)).abs() > 1.0);
-        let copy = |id: &NodeId| match (self.run.scenario().now().is_down(*id), gained.contains(id)) {
-            (true, _) => glyph::copy(Mark::Down, (x(id), y), Paint::Soft, ""),
-            (_, is_new) => glyph::dot((x(id), y), if is_new { glyph::MOVED } else { glyph::COPY }),
+        let copy = |id: &NodeId| {
+            let mark = if self.run.scenario().now().is_down(*id) { Mark::Down } else { Mark::Running };
+            marks::copy(mark, gained.contains(id), (x(id), y))
         };
         Element::group()
             .with("class", "key")
@@ -236,9 +231,9 @@ impl Layout<'_> {
                 self.width - 6.0,
                 "end",
             ))
-            .children((first < last).then(|| Element::line((first, y), (last, y), Paint::Soft, 2.0)))
-            .children(moves.map(|(old, new)| glyph::arrow(x(old), x(new), y, place.now.len() == 1)))
-            .children(lost.iter().map(|id| glyph::copy(Mark::Gone, (x(id), y), Paint::Soft, "")))
+            .children((first < last).then(|| Element::line((first, y), (last, y), glyph::COPY, 2.0)))
+            .children(moves.map(|(old, new)| marks::arrow(x(old), x(new), y, place.now.len() == 1)))
+            .children(lost.iter().map(|id| marks::copy(Mark::Gone, false, (x(id), y))))
             .children(place.now.first().filter(|_| place.now.len() > 1).map(|id| owner((x(id), y))))
             .children(place.now.iter().map(copy))
     }

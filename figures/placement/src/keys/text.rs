@@ -130,7 +130,8 @@ pub(super) fn reason(run: &Run, comparison: &Comparison, band: &Band, place: &Ke
             [format!("in bucket {new}{}", was(old.to_string(), &new.to_string())), format!("bucket {new}")]
         }
         Reason::Partition(numbers) => {
-            let [old, new] = numbers.map(|number| counted(u64::from(number) + 1));
+            let first = crate::racks::Terms::of(run.scenario().now()).first_number();
+            let [old, new] = numbers.map(|number| counted(u64::from(number) + first));
             [format!("in partition {new}{}", was(old, &new)), format!("in #{new}")]
         }
         Reason::Range([old, new]) => [format!("{}{}", range(new), was(range(old), &range(new))), range(new)],

@@ -108,7 +108,7 @@ pub fn target(run: &Run, rows: &Rows, part: Part) -> Option<Target> {
         Part::Copy(partition, id) => of_copy(run, (0, cluster(0)?), partition, id),
         Part::SecondCopy(partition, id) => of_copy(run, (1, cluster(1)?), partition, id),
         Part::Target(at) => match rows.spots().nth(at as usize)? {
-            (at, Spot::Stack(nodes), _) => Some(of_stack(cluster(at)?.0, nodes)),
+            (at, Spot::Pile(nodes), _) => Some(of_pile(cluster(at)?.0, nodes)),
             (at, Spot::Row(partitions), _) => Some(of_row(cluster(at)?.0, partitions)),
             _ => None,
         },
@@ -116,7 +116,7 @@ pub fn target(run: &Run, rows: &Rows, part: Part) -> Option<Target> {
     }
 }
 
-fn of_stack(racks: &Racks, nodes: &[u32]) -> Target {
+fn of_pile(racks: &Racks, nodes: &[u32]) -> Target {
     let cluster = racks.cluster();
     let own = || nodes.iter().map(|at| cluster.nodes()[*at as usize]);
     let several = |units: Vec<Unit>| if units.len() > 1 { units } else { Vec::new() };
@@ -152,7 +152,12 @@ fn of_row(racks: &Racks, partitions: &[u32]) -> Target {
     Target {
         moves: listed
             .into_iter()
-            .map(|at| ((at + 1).to_string(), Move::Open(Part::partition(at as usize))))
+            .map(|at| {
+                (
+                    text::partition_number(racks, at as usize).to_string(),
+                    Move::Open(Part::partition(at as usize)),
+                )
+            })
             .collect(),
         ..Target::new(
             text::partitions(racks, partitions.len() as u32),
@@ -236,7 +241,7 @@ fn of_copy(
         );
         Some(Move::Edit(edits, Some(copy_part(which, row as u32, to))))
     };
-    // A stack takes the copy on its first free node. The lead only goes to a copy that is running.
+    // A pile takes the copy on its first free node. The lead only goes to a copy that is running.
     let takes = |nodes: &[u32]| {
         nodes
             .iter()

@@ -4,19 +4,21 @@ use super::{
     terms::{self, Terms},
     text,
 };
-use crate::text::{Noun, capital, counted, share};
+use crate::{
+    picture::Paint,
+    text::{Noun, counted, share},
+};
 use quorate_kit::copy_rows::{
-    ClusterNeed, Copy, Fate, Leaders, Mark, Member, Panel, Place, Placement, Server, Servers, Severity, Words,
+    ClusterNeed, Copy, FEW, Fate, Mark, Member, Panel, Place, Placement, Server, Servers, Severity, Words,
 };
 use quorate_model::{
     fault_tolerance::Outage,
     partition_health::{self, Fates, Outcome},
-    quorum::Level,
     results::{Health, Racks, Run},
     util::{Count, Share, Unit, distinct},
 };
 
-/// The nodes and partitions that the reader has taken out of a stack or a dotted row.
+/// The nodes and partitions that the reader has taken out of a pile or a count of folded rows.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Picks {
     pub units: Vec<Unit>,
@@ -34,6 +36,7 @@ struct Table<'a> {
     fates: Fates<'a>,
     /// The cluster before a change that moved copies.
     before: Option<&'a Racks>,
+    has_crowns: bool,
 }
 
 impl Placement for Table<'_> {
@@ -42,7 +45,7 @@ impl Placement for Table<'_> {
     }
 
     fn name(&self, partition: u32) -> String {
-        (partition + 1).to_string()
+        text::partition_number(self.racks, partition as usize).to_string()
     }
 
     fn weight(&self, partition: u32) -> Count {
@@ -55,7 +58,8 @@ impl Placement for Table<'_> {
 
     fn copies(&self, partition: u32, copies: &mut Vec<Copy>) {
         let (racks, at) = (self.racks, partition as usize);
-        let (now, leader) = (racks.table().replicas(at), terms::leader(racks, at));
+        let now = racks.table().replicas(at);
+        let leader = if self.has_crowns { terms::leader(racks, at) } else { None };
         let place = |before: &Racks, old: &u32| racks.layout().place_of(before.node(*old));
         let was = || {
             self.before
@@ -64,16 +68,14 @@ impl Placement for Table<'_> {
         };
         copies.extend(now.iter().map(|node| Copy {
             node: *node,
-            mark: match (racks.is_on(*node), leader == Some(*node)) {
-                (false, _) => Mark::Down,
-                (_, true) => Mark::Leader,
-                _ => Mark::Running,
-            },
+            mark: if racks.is_on(*node) { Mark::Running } else { Mark::Down },
+            is_leader: leader == Some(*node) && racks.is_on(*node),
             is_new: self.before.is_some() && was().all(|old| old != *node),
         }));
         copies.extend(was().filter(|node| !now.contains(node)).map(|node| Copy {
             node,
             mark: Mark::Gone,
+            is_leader: false,
             is_new: false,
         }));
     }
@@ -148,6 +150,7 @@ fn servers(racks: &Racks, featured: &[Unit]) -> Servers {
             .into_iter()
             .flat_map(|unit| members(racks, unit))
             .collect(),
+        has_laggards: false,
     }
 }
 
@@ -205,16 +208,14 @@ pub(super) fn panel<'a>(run: &'a Run, racks: &'a Racks, picks: &Picks) -> Panel<
     let (terms, fates) = (Terms::of(racks.cluster()), Fates::new(racks));
     let masters = racks.layout().masters();
     let need = (!masters.is_empty()).then(|| ClusterNeed {
-        label: "Masters",
+        noun: Noun::new("master", "masters"),
         verdicts: ["Failover works", "The cluster stops"],
         needs: masters.len() as u32 / 2 + 1,
         nodes: masters,
     });
-    let leaders = match terms.roles {
-        Some([leader, _]) if terms.voters.is_some() || need.is_some() => Leaders::Always(leader),
-        Some([leader, _]) => Leaders::IfRoom(leader),
-        None => Leaders::None,
-    };
+    // Without a real system, it matters little who leads each of many partitions, and crowns would only take room.
+    let has_crowns = terms.voters.is_some() || need.is_some() || racks.len() <= FEW;
+    let before = before_moves(run, racks);
     let featured: Vec<Unit> = text::named_units(run).into_iter().chain(picks.units.iter().copied()).collect();
     let followed = followed_partition(run, racks).map(|at| at as u32);
     let picked_node =
@@ -222,19 +223,19 @@ pub(super) fn panel<'a>(run: &'a Run, racks: &'a Racks, picks: &Picks) -> Panel<
     Panel {
         servers: servers(racks, &featured),
         fates: fates.all.iter().map(fate).collect(),
-        placement: Box::new(Table { racks, fates, before: before_moves(run, racks) }),
+        placement: Box::new(Table { racks, fates, before, has_crowns }),
         words: Words {
             partition: Noun::new(terms.partition[0], terms.partition[1]),
-            leaders,
-            counts: "running",
+            counts: "up",
             behind: "",
-            rule: rule(racks),
+            unharmed: Paint::Good,
             tells_spare: need.is_none(),
             has_sizes: true,
         },
         need,
         pinned: picks.partitions.iter().copied().chain(followed).collect(),
         first_nodes: picks.units.iter().filter_map(picked_node).collect(),
+        has_moves: before.is_some(),
         title: crate::text::setup_name(
             run,
             run.racks().is_some_and(|first| !core::ptr::eq(first, racks)).into(),
@@ -242,32 +243,5 @@ pub(super) fn panel<'a>(run: &'a Run, racks: &'a Racks, picks: &Picks) -> Panel<
         .unwrap_or_else(|| text::system_name(racks).into()),
         result: result(run, racks),
         is_bad: text::is_in_trouble(racks),
-    }
-}
-
-/// "QUORUM needs a majority of the copies"
-fn rule(racks: &Racks) -> String {
-    let need = |level: Level| match level {
-        Level::One | Level::Any => "any copy",
-        Level::Two => "two copies",
-        Level::Three => "three copies",
-        Level::Quorum | Level::Raft => "a majority of the copies",
-        Level::All => "every copy",
-        Level::LocalOne(_) => "a copy in the client’s data centre",
-        Level::LocalQuorum(_) => "a majority in the client’s data centre",
-        Level::EachQuorum => "a majority in each data centre",
-        Level::AcksAll { .. } => "min.insync.replicas copies",
-    };
-    match racks.levels() {
-        [reads, writes] if reads != writes => {
-            format!("Reads need {}, and writes {}", need(reads), need(writes))
-        }
-        _ if !racks.layout().masters().is_empty() => {
-            "Redis needs most masters, and a copy of every shard".into()
-        }
-        [level, _] if !terms::has_levels(racks) => capital(&format!("requests need {}", need(level))),
-        [Level::Raft, _] => format!("Raft needs {}", need(Level::Raft)),
-        [level @ Level::One, _] => format!("{} needs {}", text::level(racks, level), need(level)),
-        [level, _] => format!("{} needs {}", level.label(), need(level)),
     }
 }

@@ -8,12 +8,13 @@ use super::{
 use crate::{
     keys,
     picture::{Element, Paint, Part, Room},
-    quorums::{self, sets},
+    quorums::sets,
     view::Results,
 };
 use quorate_kit::{
     board::Area,
     copy_rows::{self, Drawing, Member, Options, Spot},
+    shapes,
 };
 use quorate_model::{
     results::{Racks, Run},
@@ -23,6 +24,10 @@ use quorate_model::{
 
 /// With more copies, the Tab key would take too long to get past them. The arrow keys reach them all.
 const MAX_STOPS: usize = 12;
+/// The height of the page's button that folds picks again. It lies on the lower right corner of the picture.
+const FOLD_BUTTON: f64 = 48.0;
+/// From this width on, that corner of a single cluster is free.
+const ROOMY: f64 = 700.0;
 
 #[derive(Debug)]
 pub struct Rows {
@@ -41,7 +46,7 @@ pub(super) const fn copy_part(cluster: usize, partition: u32, id: NodeId) -> Par
 }
 
 fn outline([x, y, width, height]: Area) -> Element {
-    let frame = Element::rect((x + 1.0, y), (width - 1.0, height)).with("rx", "6").with("fill", Paint::None);
+    let frame = Element::rect((x, y), (width, height)).with("rx", "12").with("fill", Paint::None);
     frame.with("stroke", Paint::Accent).with("stroke-width", "2")
 }
 
@@ -49,7 +54,8 @@ fn outline([x, y, width, height]: Area) -> Element {
 pub fn racks(run: &Run, width: f64) -> Option<Element> {
     let rows = Rows::new(run, width.into(), &Picks::default(), false, None)?;
     let picture = Element::svg(rows.drawing.size, text::title(run.racks()?), text::description(run));
-    Some(picture.child(rows.drawing.layer.clone()).child(rows.outlines(run, None)))
+    let outlines = rows.outlines(run, None);
+    Some(picture.child(rows.drawing.layer).child(outlines))
 }
 
 /// The still picture of the view.
@@ -63,35 +69,32 @@ pub(super) fn shown(results: &Results, width: f64) -> Option<Element> {
 
 impl Rows {
     /// It keeps the columns of `earlier`, if it can.
-    pub fn new(
-        run: &Run,
-        room: Room,
-        picks: &Picks,
-        has_switches: bool,
-        earlier: Option<&Rows>,
-    ) -> Option<Self> {
+    pub fn new(run: &Run, room: Room, picks: &Picks, is_live: bool, earlier: Option<&Rows>) -> Option<Self> {
         let (first, scenario) = (run.racks()?, run.scenario());
         let panels: Vec<_> = clusters(run).map(|racks| panel(run, racks, picks)).collect();
-        let followed = followed_partition(run, first)
-            .map(|at| (outline([-10.0, -7.0, 19.0, 14.0]), text::copies_of_what(run, first, at)));
-        let sides =
-            quorums::text::SIDES.into_iter().filter(|_| followed.is_some() && !sets::sides(run).is_empty());
-        let sides = sides.map(|(side, label)| {
-            (
-                Element::group().children(sets::outlines_of(Some(&side), (-5.0, -3.0), (10.0, 6.0))),
-                label.into(),
-            )
-        });
+        let mut notes = Vec::new();
+        if let Some(followed) = followed_partition(run, first) {
+            notes.push(format!("The blue frame holds the {}.", text::copies_of_what(run, first, followed)));
+            if !sets::sides(run).is_empty() {
+                notes.push("Solid boxes are the write set, and dashed ones the read set.".into());
+            }
+        }
         let has_shares = scenario.preset().focus == Focus::Balance
             || scenario.now().nodes().len() != scenario.before().nodes().len()
             || scenario.now().has_uneven_racks() && scenario.now().off().next().is_none();
         let options = Options {
-            has_switches,
+            has_caption: is_live,
+            avoids_piles: false,
             has_shares,
-            legend: sides.chain(followed.clone()).collect(),
+            notes,
             earlier: earlier.map(|it| &it.drawing),
         };
-        Some(Rows { drawing: copy_rows::draw(&panels, room, &options) })
+        let is_full = room.width < ROOMY || panels.len() > 1;
+        let button = if is_full && *picks != Picks::default() { FOLD_BUTTON } else { 0.0 };
+        let room = Room { height: room.height.map(|height| height - button), ..room };
+        let mut drawing = copy_rows::draw(&panels, room, &options);
+        drawing.size.1 += button;
+        Some(Rows { drawing })
     }
 
     /// All spots, each with the index of its cluster. [`Part::Target`] is an index into these.
@@ -109,7 +112,7 @@ impl Rows {
             let racks = all[at];
             let (part, class, label) = match spot {
                 // Switches act on both clusters, so the second has none for nodes of its own.
-                Spot::Member(_) | Spot::Stack(_) if racks.cluster().nodes() != all[0].cluster().nodes() => {
+                Spot::Member(_) | Spot::Pile(_) if racks.cluster().nodes() != all[0].cluster().nodes() => {
                     return None;
                 }
                 Spot::Member(member) => {
@@ -119,7 +122,7 @@ impl Rows {
                     );
                     (Part::Unit(unit), class, text::switch_label(racks, unit))
                 }
-                Spot::Stack(nodes) => (
+                Spot::Pile(nodes) => (
                     Part::Target(number),
                     "press",
                     format!("{}. Press for a list", text::node_count(racks, nodes.len() as u32)),
@@ -133,10 +136,10 @@ impl Rows {
             };
             let is_stop = match spot {
                 Spot::Copy { .. } => has_stops,
-                Spot::Member(_) | Spot::Stack(_) => at == 0,
+                Spot::Member(_) | Spot::Pile(_) => at == 0,
                 Spot::Row(_) => true,
             };
-            let button = Element::rect((x, y), (width, height)).with("rx", "4").with("fill", "transparent");
+            let button = Element::rect((x, y), (width, height)).with("rx", "12").with("fill", "transparent");
             Some(button.pressable(part, class, label, is_stop))
         };
         // A rack that is switched keeps its button, and so the focus, although the others around it change.
@@ -150,6 +153,23 @@ impl Rows {
         Element::group()
             .with("class", "buttons")
             .children((0..).zip(self.spots()).filter_map(button).map(keyed))
+    }
+
+    /// Invites a press on the last node. `None` if that is in a pile, or if there is no room next to it.
+    pub fn hint(&self, run: &Run) -> Option<Element> {
+        let is_column = |spot: &Spot| matches!(spot, Spot::Member(Member::Node(_)) | Spot::Pile(_));
+        let [panel] = &self.drawing.panels[..] else { return None };
+        let (Spot::Member(Member::Node(node)), [x, y, width, height]) =
+            panel.spots.iter().rfind(|(spot, _)| is_column(spot))?
+        else {
+            return None;
+        };
+        let words = if run.racks()?.is_on(*node) { "Press to crash" } else { "Press to restart" };
+        let (left, own) = (x + width + 8.0, shapes::hint_width(words));
+        let centre = (left + own / 2.0, y + height - 25.0);
+        (left + own <= self.drawing.size.0).then(|| {
+            shapes::hint(centre, words, 1.0).with("aria-hidden", "true").with("pointer-events", "none")
+        })
     }
 
     /// The first partition in a part's row.
@@ -179,7 +199,7 @@ impl Rows {
                         [followed, partition.filter(|_| at == 0)].contains(&Some(*it as usize))
                     }) =>
                 {
-                    layer = layer.child(outline(self.drawing.panels[at].row(partitions[0]).unwrap_or(area)));
+                    layer = layer.child(outline(area));
                 }
                 Spot::Copy { partition, node } if followed == Some(*partition as usize) => {
                     let side = racks
@@ -190,8 +210,8 @@ impl Rows {
                         .and_then(|at| sides.get(at));
                     layer = layer.children(sets::outlines_of(
                         side,
-                        (x + width / 2.0 - 7.0, y + height / 2.0 - 7.0),
-                        (14.0, 14.0),
+                        (x + 3.0, y + 3.0),
+                        (width - 6.0, height - 6.0),
                     ));
                 }
                 Spot::Member(Member::Node(node)) if pointed == Some(Part::node(racks.node(*node))) => {

@@ -152,6 +152,14 @@ pub fn levels_exact(racks: &Racks) -> Sheet {
 /// A table of the partitions whose copies moved, with the nodes that lost a copy and the nodes that gained one. `None` if the
 /// partitions themselves changed, because then they can't be compared.
 pub fn moved(racks: &Racks, before: &Racks) -> Option<Sheet> {
+    moved_with(racks, before, &|at| capital(&super::text::partition(racks, at)))
+}
+
+pub fn moved_exact(racks: &Racks, before: &Racks) -> Option<Sheet> {
+    moved_with(racks, before, &partition)
+}
+
+fn moved_with(racks: &Racks, before: &Racks, partition: &dyn Fn(usize) -> String) -> Option<Sheet> {
     if !has_same_partitions(racks.layout(), before.layout()) {
         return None;
     }
@@ -196,7 +204,7 @@ fn all_weight(racks: &Racks) -> Count {
     racks.layout().weights().iter().copied().sum::<Count>().max(Count::from(1))
 }
 
-/// A partition's number, as it appears in an address and in the picture.
+/// A partition's id, as it appears in an address.
 fn partition(at: usize) -> String {
     format!("p{}", at + 1)
 }
@@ -284,7 +292,7 @@ mod tests {
     fn moved_partitions_list_old_and_new_nodes() {
         let joined = run("v=1&nodes=5&nodes0=4&scheme=slots&parts=20&rf=1&show=racks");
         let (now, before) = (joined.racks().expect("now"), joined.racks_before().expect("before"));
-        let moved = moved(now, before).expect("the same partitions");
+        let moved = moved_exact(now, before).expect("the same partitions");
         assert_eq!(moved.rows.len(), now.layout().moves_from(before.layout()).len());
         assert!(moved.rows.iter().all(|row| row[2] == "Node-E"), "{moved:?}");
     }

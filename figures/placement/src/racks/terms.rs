@@ -100,6 +100,11 @@ impl Terms {
         let lacks_ring = cluster.placement().walks_ring() && cluster.scheme() != SchemeKind::Ring;
         if lacks_ring { PLAIN } else { PlacementWords::of_cluster(cluster).terms }
     }
+
+    /// The number that readers see for the first partition. Addresses and the names of parts always count from 1.
+    pub fn first_number(self) -> u64 {
+        u64::from(self != KAFKA)
+    }
 }
 
 /// False for systems that have no consistency levels, unless the reader has chosen one anyway.

@@ -239,18 +239,20 @@ fn data_tables(results: &Results, racks: &Racks) -> Vec<DataTable> {
         let title = "Consistency levels".into();
         all.push(table(title, levels, level_count, "quorate-levels.csv", tables::levels_exact));
     }
-    all.extend(moved(&results.run).map(|mut sheet| {
+    all.extend(moved(&results.run, tables::moved).map(|mut sheet| {
         let count = sheet.rows.len();
         sheet.rows.truncate(SHOWN);
-        let csv = |results: &Results| moved(&results.run).map_or_else(String::new, |sheet| sheet.csv());
+        let csv = |results: &Results| {
+            moved(&results.run, tables::moved_exact).map_or_else(String::new, |sheet| sheet.csv())
+        };
         DataTable::new("Moved data", sheet, count, "quorate-moved-partitions.csv", results, csv)
     }));
     all
 }
 
 /// The partitions that moved. `None` if the placement is the same, or if the partitions themselves have changed.
-fn moved(run: &Run) -> Option<Sheet> {
+fn moved(run: &Run, table: fn(&Racks, &Racks) -> Option<Sheet>) -> Option<Sheet> {
     let racks = run.racks()?;
     let before = run.racks_before().filter(|before| !racks.has_same_placement(before))?;
-    tables::moved(racks, before)
+    table(racks, before)
 }

@@ -57,6 +57,11 @@ fn nodes(dice: &mut Dice) -> (String, [u32; 3]) {
     (format!("v=1&s=blank&nodes={nodes}&racks={racks}&dcs={dcs}&names={names}"), counts)
 }
 
+/// The number of nodes in a seed's [`address`].
+pub fn node_count(seed: u64) -> u32 {
+    nodes(&mut Dice::new(seed, "racks")).1[0]
+}
+
 pub fn address(seed: u64) -> String {
     let dice = &mut Dice::new(seed, "racks");
     let (start, [nodes, racks, dcs]) = nodes(dice);

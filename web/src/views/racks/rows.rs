@@ -29,8 +29,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 const KEY: [&str; 4] = [
-    "Each column is a node, and each row joins the copies of a partition. Rows with the same fate form a band, which says why. This view ignores timing: every running copy counts as up to date.",
-    "Press a node, a rack or a data centre to switch it off or on. Right-click or hold it for a menu. Press a stack or a dotted row for a list of its contents.",
+    "Each column is a node, and each card is a rack. A row joins the copies of one partition, and a crown marks its leader. Rows with the same outcome form a group, which has a lamp for each copy. This view ignores timing: every running copy counts as up to date.",
+    "Press a node, a rack or a data centre to switch it off or on. Right-click or hold it for a menu. Press a pile of nodes, or “more like these”, for a list of its contents.",
     "Drag a node to another rack, or a copy along its row. Drop a leader on another copy to hand over the lead.",
     "With the keyboard: Enter switches, and M opens the menu. Space picks a node or a copy up, the arrow keys move it, and Space puts it down.",
 ];
@@ -64,10 +64,17 @@ pub(super) fn RowsFigure(props: &ViewProps) -> Html {
         },
     );
     last.replace(Some(((*picks).clone(), Rc::clone(&rows))));
+    let has_hint = has_controls && props.widget.is_none() && state.allows(Part::node(NodeId(1)));
     let layers = use_memo(Shared(Rc::clone(&rows)), |rows| {
         rows.as_ref().map(|rows| {
             (
-                Shared::new(rows.drawing.layer.clone().with("aria-hidden", "true")),
+                Shared::new(
+                    rows.drawing
+                        .layer
+                        .clone()
+                        .children(rows.hint(&settled).filter(|_| has_hint))
+                        .with("aria-hidden", "true"),
+                ),
                 has_controls.then(|| Shared::new(rows.buttons(&settled))),
             )
         })
@@ -144,7 +151,7 @@ fn as_table(racks: &Racks) -> Html {
     html! { <div class="visually-hidden">{ plain_table(&title, &sheet, racks.len()) }</div> }
 }
 
-/// Takes a unit out of its stack, or a partition out of its row.
+/// Takes a unit out of its pile, or gives a folded partition a row.
 fn on_press(picks: UseStateHandle<Picks>) -> Callback<Part, bool> {
     Callback::from(move |part| {
         let mut next = (*picks).clone();

@@ -74,9 +74,14 @@ pub(in crate::racks) fn partition_noun(racks: &Racks) -> &'static str {
     Terms::of(racks.cluster()).partition[0]
 }
 
+/// The number that readers see for a partition.
+pub(in crate::racks) fn partition_number(racks: &Racks, partition: usize) -> u64 {
+    partition as u64 + Terms::of(racks.cluster()).first_number()
+}
+
 /// "token range 13"
 pub fn partition(racks: &Racks, partition: usize) -> String {
-    format!("{} {}", partition_noun(racks), counted(partition as u64 + 1))
+    format!("{} {}", partition_noun(racks), counted(partition_number(racks, partition)))
 }
 
 /// "24 token ranges"

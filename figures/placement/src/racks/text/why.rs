@@ -178,8 +178,8 @@ pub fn copies_of(racks: &Racks, at: usize) -> String {
     if !shared.is_empty() && sites.len() > 1 {
         texts.push(format!("Several copies are in {}.", list_of(&shared, "racks")));
     }
-    if Terms::of(racks.cluster()) == KAFKA {
-        texts.push(format!("Kafka counts from 0, so it calls this partition {at}."));
+    if Terms::of(racks.cluster()) == KAFKA && !racks.cluster().assigned().is_empty() {
+        texts.push(format!("Kafka counts from 0, but the custom placement calls it p{}.", at + 1));
     }
     texts.join(" ")
 }
@@ -218,9 +218,6 @@ pub fn followed(run: &Run, racks: &Racks) -> Option<String> {
             (None, Some(to)) => format!(" (keys before {to})"),
             (None, None) => String::new(),
         },
-        (None, None) if Terms::of(racks.cluster()) == KAFKA => {
-            format!(" ({at} in Kafka, which counts from 0)")
-        }
         (None, None) => String::new(),
     };
     let nodes = several_nodes(racks, racks.table().replicas(at));
@@ -293,12 +290,15 @@ mod tests {
     }
 
     #[test]
-    fn only_kafka_gets_a_second_number_for_a_partition() {
-        let says = |example: &str, text: &str| {
-            let run = Run::new(parse(&format!("v=1&s={example}")).scenario);
-            copies_of(run.racks().unwrap(), 2).contains(text)
+    fn only_kafka_counts_its_partitions_from_zero() {
+        let third = |address: &str| {
+            let run = Run::new(parse(&format!("v=1&s={address}")).scenario);
+            let racks = run.racks().unwrap();
+            format!("{}: {}", partition(racks, 2), copies_of(racks, 2))
         };
-        assert!(says("kafka-racks", "it calls this partition 2."));
-        assert!(!says("your-racks", "Kafka"));
+        assert!(third("kafka-racks").starts_with("partition 2: "));
+        assert!(third("your-racks").starts_with("token range 3: "));
+        let moved = third("kafka-racks&assign=p1.n1.n2_p2.n2.n3_p3.n3.n4");
+        assert!(moved.starts_with("partition 2: ") && moved.ends_with("calls it p3."), "{moved}");
     }
 }

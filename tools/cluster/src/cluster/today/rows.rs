@@ -1,16 +1,16 @@
-//! A real cluster as rows of partitions under its nodes. Core judges each partition, and a band says how many copies it has left.
+//! A real cluster as rows of partitions under its nodes. Core judges each partition, and a group says how many copies it has left.
 //!
-//! A band with enough copies doesn't say that it works: only the headline weighs everything that the output leaves open.
+//! A group with enough copies doesn't say that it works: only the headline weighs everything that the output leaves open.
 
 use super::{Picture, id};
 use crate::{
-    picture::{Element, Room},
+    picture::{Element, Paint, Room},
     text::Noun,
 };
 use quorate_cluster::own_cluster::{Availability, Database, Dataset, Partition, Scope};
 use quorate_kit::copy_rows::{
-    self, ClusterNeed, Copy, Fate, Leaders, Mark, Member, Options, Panel, Place, Placement, Server, Servers,
-    Severity, Spot, Words,
+    self, ClusterNeed, Copy, Fate, Mark, Member, Options, Panel, Place, Placement, Server, Servers, Severity,
+    Spot, Words,
 };
 use quorate_model::util::{Count, distinct};
 
@@ -44,7 +44,7 @@ impl Placement for Partitions<'_> {
 
     fn copies(&self, at: u32, copies: &mut Vec<Copy>) {
         let ((index, _, partition, _), picture) = (self.all[at as usize], self.picture);
-        let leader = picture.leader(index, partition);
+        let leader = picture.names.words.leader.and_then(|_| picture.leader(index, partition));
         let known =
             partition.replicas.iter().filter(|replica| replica.node < picture.names.cluster.nodes.len());
         copies.extend(known.map(|replica| Copy {
@@ -52,9 +52,9 @@ impl Placement for Partitions<'_> {
             mark: match (picture.is_down(replica.node), replica.is_in_sync) {
                 (true, _) => Mark::Down,
                 (_, false) => Mark::Behind,
-                _ if leader == Some(replica.node) => Mark::Leader,
                 _ => Mark::Running,
             },
+            is_leader: leader == Some(replica.node) && !picture.is_down(replica.node),
             is_new: false,
         }));
     }
@@ -78,11 +78,12 @@ impl Picture<'_> {
             let drawing = copy_rows::draw(
                 core::slice::from_ref(&panel),
                 room,
-                &Options { has_switches: true, ..Options::default() },
+                &Options { has_caption: true, avoids_piles: true, ..Options::default() },
             );
             let buttons = drawing.panels[0].spots.iter().filter_map(|(spot, [x, y, width, height])| {
                 let Spot::Member(member) = spot else { return None };
                 let button = Element::rect((*x, *y), (*width, *height))
+                    .with("rx", "12")
                     .with("class", "press")
                     .with("fill", "transparent");
                 Some(button.with("data-control", "fail").with("value", self.switch(&panel.servers, *member)?))
@@ -126,7 +127,7 @@ impl Picture<'_> {
         )
     }
 
-    fn servers(&self) -> Servers {
+    fn servers(&self, has_laggards: bool) -> Servers {
         let (cluster, groups) = (self.names.cluster, self.groups());
         let (mut dcs, mut racks, mut group_of) = (Vec::new(), Vec::new(), vec![0; cluster.nodes.len()]);
         for (at, group) in groups.iter().enumerate() {
@@ -172,6 +173,7 @@ impl Picture<'_> {
             racks: racks.iter().map(rack).collect(),
             nodes,
             featured: if featured.len() <= 3 { featured } else { Vec::new() },
+            has_laggards,
         }
     }
 
@@ -214,7 +216,7 @@ impl Picture<'_> {
                 .map(|node| node as u32),
         );
         let need = (database == Database::Redis).then(|| ClusterNeed {
-            label: "Masters",
+            noun: Noun::new("master", "masters"),
             verdicts: ["Enough masters", "The cluster stops"],
             needs: masters.len() as u32 / 2 + 1,
             nodes: masters,
@@ -224,21 +226,21 @@ impl Picture<'_> {
         });
         let words = Words {
             partition: names.words.partition,
-            leaders: names.words.leader.map_or(Leaders::None, |leader| Leaders::IfRoom(leader.one)),
-            counts: if has_lag || database == Database::Kafka { "in sync" } else { "running" },
+            counts: if has_lag || database == Database::Kafka { "in sync" } else { "up" },
             behind: names.behind(),
-            rule: String::new(),
+            unharmed: Paint::Ink,
             tells_spare: false,
             has_sizes: all.iter().any(|it| it.2.weight > 1),
         };
         (!all.is_empty() && !names.cluster.nodes.is_empty()).then(|| Panel {
-            servers: self.servers(),
+            servers: self.servers(has_lag),
             placement: Box::new(Partitions { picture: self, all }),
             fates,
             need,
             words,
             pinned: Vec::new(),
             first_nodes: Vec::new(),
+            has_moves: false,
             title: String::new(),
             result: String::new(),
             is_bad: false,

@@ -1,0 +1,158 @@
+//! Fits groups into a height. It decides how many rows each shows, and then how large they are.
+
+use super::{
+    Columns, Fate, Severity, TARGET, glyph,
+    groups::{Claim, FEW, Groups},
+};
+use crate::picture::Room;
+
+/// The height of the line that counts the folded rows.
+pub(super) const FOLD: f64 = 27.0;
+/// The rows of a harmed group, and of a healthy one next to it. One more line counts the rest, or shows the only one left.
+const HARMED_ROWS: usize = 5;
+const HEALTHY_ROWS: usize = 2;
+/// The radius of a copy and the space between two rows, from the most generous.
+const STEPS: [(f64, f64); 9] = [
+    (20.0, 30.0),
+    (18.0, 20.0),
+    (17.0, 12.0),
+    (16.0, 8.0),
+    (15.0, 6.0),
+    (14.0, 5.0),
+    (13.0, 4.0),
+    (12.0, 3.0),
+    (11.0, 2.0),
+];
+/// A picture of any height has no room to fill, and starts with this step.
+const FIRST_STEP_OF_STILLS: usize = 3;
+
+/// The sizes that all rows of a picture share.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Sizes {
+    pub(super) radius: f64,
+    gap: f64,
+    has_crowns: bool,
+    /// True if every row's name fits on its discs.
+    pub(super) has_numbers: bool,
+}
+
+impl Sizes {
+    pub(super) fn crown_scale(self) -> f64 {
+        (self.radius / 23.0).min(0.8)
+    }
+
+    /// The room above a disc for a crown.
+    pub(super) fn headroom(self) -> f64 {
+        if self.has_crowns { 17.0 * self.crown_scale() + 2.0 } else { 0.0 }
+    }
+
+    /// The distance between rows.
+    pub(super) fn pitch(self) -> f64 {
+        (2.0 * self.radius + self.gap).max(TARGET) + self.headroom()
+    }
+
+    /// The height of the row for the cluster's own need. Its discs can count hundreds of nodes.
+    pub(super) fn need_pitch(self) -> f64 {
+        (self.pitch() - self.headroom()).max(1.5 * TARGET)
+    }
+
+    /// How far the area that can be pressed reaches from the middle of a disc.
+    pub(super) fn reach(self) -> f64 {
+        (self.radius + (self.gap / 2.0).min(5.0)).max(TARGET / 2.0)
+    }
+}
+
+/// Fits panels that lie one above the other.
+pub(super) fn stacked(panels: &mut [Groups<'_>], columns: &[Columns], height: f64, room: Room) -> Sizes {
+    let steps = steps(panels, columns, room);
+    deal(panels, columns, steps[steps.len() - 1], height);
+    largest(panels, &steps, &|sizes| fits(panels, sizes, height))
+}
+
+/// Fits two panels, each into its own height.
+pub(super) fn side_by_side(
+    panels: &mut [Groups<'_>],
+    columns: &[Columns],
+    heights: [f64; 2],
+    room: Room,
+) -> Sizes {
+    let steps = steps(panels, columns, room);
+    for (at, height) in heights.into_iter().enumerate() {
+        deal(&mut panels[at..=at], columns, steps[steps.len() - 1], height);
+    }
+    largest(panels, &steps, &|sizes| {
+        panels[0].height(sizes) <= heights[0] && panels[1].height(sizes) <= heights[1]
+    })
+}
+
+fn steps(panels: &[Groups<'_>], columns: &[Columns], room: Room) -> Vec<Sizes> {
+    let has_crowns = panels.iter().any(|groups| groups.has_copy(|copy| copy.is_leader));
+    let widest = columns.iter().map(Columns::radius).fold(f64::INFINITY, f64::min);
+    let sizes = |(radius, gap): &(f64, f64)| Sizes {
+        radius: radius.min(widest),
+        gap: *gap,
+        has_crowns,
+        has_numbers: false,
+    };
+    STEPS[if room.height.is_some() { 0 } else { FIRST_STEP_OF_STILLS }..].iter().map(sizes).collect()
+}
+
+fn fits(panels: &[Groups<'_>], sizes: Sizes, height: f64) -> bool {
+    panels.iter().map(|groups| groups.height(sizes)).sum::<f64>() <= height
+}
+
+fn largest(panels: &[Groups<'_>], steps: &[Sizes], fits: &dyn Fn(Sizes) -> bool) -> Sizes {
+    let sizes = steps.iter().copied().find(|sizes| fits(*sizes)).unwrap_or(steps[steps.len() - 1]);
+    let has_room = |groups: &Groups<'_>| {
+        groups
+            .shown()
+            .all(|partition| glyph::radius_for(&groups.panel.placement.name(partition)) <= sizes.radius)
+    };
+    Sizes { has_numbers: panels.iter().all(has_room), ..sizes }
+}
+
+/// Joins groups if one example of each is too tall. Then harmed groups grow, and then the others.
+fn deal(panels: &mut [Groups<'_>], columns: &[Columns], smallest: Sizes, height: f64) {
+    let merges: [fn(&Fate, &Fate) -> bool; 3] = [
+        |one, other| (one.severity, other.severity) == (Severity::Works, Severity::Works),
+        |one, other| one.verdict == other.verdict,
+        |one, other| one.severity == other.severity,
+    ];
+    for are_alike in merges {
+        while !fits(panels, smallest, height)
+            && panels.iter_mut().fold(false, |has_merged, groups| groups.merge(are_alike) | has_merged)
+        {
+        }
+    }
+    let has_piles = columns.iter().any(Columns::has_piles);
+    for is_harmed in [true, false] {
+        for lines in 3..=FEW {
+            for panel in 0..panels.len() {
+                for at in 0..panels[panel].all.len() {
+                    let group = &panels[panel].all[at];
+                    if group.is_harmed() == is_harmed
+                        && group.lines < lines
+                        && lines <= wanted_lines(&panels[panel], at, has_piles)
+                    {
+                        panels[panel].all[at].lines += 1;
+                        let is_too_tall = !fits(panels, smallest, height);
+                        panels[panel].all[at].lines -= usize::from(is_too_tall);
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// The lines that a group gets if there is room. Healthy groups are only short next to harm, or if there are many.
+fn wanted_lines(groups: &Groups<'_>, at: usize, has_piles: bool) -> usize {
+    let group = &groups.all[at];
+    let rows = match () {
+        () if groups.panel.placement.count() as usize <= FEW => FEW,
+        () if group.is_harmed() => HARMED_ROWS,
+        () if groups.all.len() <= 2 && (has_piles || !groups.all[0].is_harmed()) => HARMED_ROWS,
+        () => HEALTHY_ROWS,
+    };
+    let claims = group.candidates.iter().filter(|candidate| candidate.claim != Claim::None).count();
+    (rows.max(claims) + 1).min(group.partitions.len())
+}

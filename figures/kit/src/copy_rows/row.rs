@@ -1,0 +1,125 @@
+//! Draws one row: the copies of a partition, and the lines that join them.
+
+use super::{Columns, Copy, Mark, Panel, Severity, TARGET, fit::Sizes, glyph, label, verdict};
+use crate::{
+    board::{Area, Ink},
+    marks,
+    picture::{Element, Paint, px},
+    shapes::{crown, outlined},
+};
+
+/// The radius of the ring that a moved copy leaves behind.
+const TRACE: f64 = 5.5;
+
+pub(super) struct Row<'a> {
+    pub(super) panel: &'a Panel<'a>,
+    pub(super) columns: &'a Columns,
+    pub(super) sizes: Sizes,
+}
+
+/// One copy, or several alike ones in a pile that has no room for each.
+pub(super) struct Disc {
+    /// The first of them. It has the crown if any of them has.
+    pub(super) copy: Copy,
+    pub(super) count: usize,
+    pub(super) x: f64,
+    /// The width that it has to itself.
+    pub(super) room: f64,
+}
+
+/// A row is drawn at y = 0 and then moved, so that it can slide to another group.
+pub(super) fn lowered(y: f64) -> Element {
+    Element::group().with("class", "copies").with("transform", format!("translate(0 {})", px(y)))
+}
+
+/// The label of a disc for some copies. A name is left out if it doesn't fit, but a count never is.
+fn label_of(name: &str, count: usize, radius: f64) -> String {
+    let (long, short) =
+        if count > 1 { (format!("×{count}"), count.to_string()) } else { (name.into(), String::new()) };
+    if glyph::radius_for(&long) <= radius { long } else { short }
+}
+
+impl Row<'_> {
+    /// The discs for some copies, from left to right.
+    pub(super) fn discs(&self, copies: &[Copy]) -> Vec<Disc> {
+        let mut discs: Vec<Disc> = Vec::new();
+        for (at, column) in self.columns.all.iter().enumerate() {
+            let here = || copies.iter().filter(|copy| self.columns.of_node[copy.node as usize] == at);
+            let (first, is_crowded) = (discs.len(), TARGET * here().count() as f64 > column.width);
+            for copy in here() {
+                match discs[first..].iter_mut().find(|disc| is_crowded && disc.copy.mark == copy.mark) {
+                    Some(disc) => {
+                        disc.count += 1;
+                        disc.copy.is_leader |= copy.is_leader;
+                    }
+                    None => discs.push(Disc { copy: *copy, count: 1, x: 0.0, room: 0.0 }),
+                }
+            }
+            let count = (discs.len() - first) as f64;
+            let room = (column.width / count).min(2.0 * self.sizes.radius + 16.0);
+            for (place, disc) in discs[first..].iter_mut().enumerate() {
+                (disc.x, disc.room) = (column.middle + room * (place as f64 - (count - 1.0) / 2.0), room);
+            }
+        }
+        discs
+    }
+
+    /// Adds discs to a row, each with this label if it has room.
+    pub(super) fn draw(&self, mut row: Element, discs: &[Disc], name: &str) -> Element {
+        let line = |has_disc: fn(Mark) -> bool, paint: Paint, width: f64| {
+            let first = discs.iter().find(|disc| has_disc(disc.copy.mark))?;
+            let last = discs.iter().rfind(|disc| has_disc(disc.copy.mark))?;
+            (first.x < last.x).then(|| Element::line((first.x, 0.0), (last.x, 0.0), paint, width))
+        };
+        let has_gaps = discs.iter().any(|disc| disc.copy.mark != Mark::Running);
+        let dotted = line(|mark| mark != Mark::Gone, Paint::Edge, 1.5).filter(|_| has_gaps);
+        let solid =
+            line(|mark| mark == Mark::Running, glyph::COPY, if self.sizes.radius > 14.0 { 3.0 } else { 2.0 });
+        row = row.children(dotted.map(|line| line.with("stroke-dasharray", "1 6"))).children(solid);
+        let gone = discs.iter().filter(|disc| disc.copy.mark == Mark::Gone);
+        for (old, new) in gone.zip(discs.iter().filter(|disc| disc.copy.is_new)) {
+            let (start, tip) =
+                ((old.x, 0.0), (new.x - (new.x - old.x).signum() * (self.sizes.radius + 1.0), 0.0));
+            row = row.child(Element::line(start, tip, glyph::MOVED, 2.0));
+            row = row.child(marks::arrowhead(start, tip, glyph::MOVED));
+        }
+        for &Disc { copy: Copy { mark, is_leader, is_new, .. }, count, x, room } in discs {
+            let radius = if mark == Mark::Gone { TRACE } else { self.sizes.radius.min(room / 2.0 - 1.0) };
+            let text = if mark == Mark::Gone { String::new() } else { label_of(name, count, radius) };
+            let radius = radius.max(glyph::radius_for(&text));
+            let scale = self.sizes.crown_scale();
+            row = row
+                .child(glyph::copy(mark, is_new, (x, 0.0), radius))
+                .children(
+                    (!text.is_empty()).then(|| glyph::label(&text, (x, 0.0), radius, glyph::ink_on(mark))),
+                )
+                .children(is_leader.then(|| crown((x, -radius - 1.5 - 7.0 * scale), scale, Paint::Crown)));
+        }
+        row
+    }
+
+    /// The label on a partition's discs.
+    pub(super) fn number(&self, partition: u32) -> String {
+        if self.sizes.has_numbers { self.panel.placement.name(partition) } else { String::new() }
+    }
+
+    /// A partition on a plate that covers its row's area, with its verdict above it.
+    pub(super) fn preview(&self, partition: u32, [left, top, width, height]: Area) -> Element {
+        let fate = &self.panel.fates[self.panel.placement.fate(partition)];
+        let ink = Ink {
+            paint: if fate.severity == Severity::Works { self.panel.words.unharmed } else { Paint::Bad },
+            ..Ink::LABEL
+        };
+        let (_, reason) = verdict::reason(self.panel, core::slice::from_ref(fate));
+        let lines = label::broken(&format!("{}: {reason}", fate.verdict), ink, width - 16.0);
+        let above = 7.0 + label::LINE * lines.len() as f64;
+        let plate = Element::rect((left, top - above), (width, height + above)).with("rx", "12");
+        let (row, discs) =
+            (lowered(top + height - self.sizes.reach()), self.discs(&self.panel.copies(partition, false)));
+        Element::group()
+            .with("class", "preview")
+            .child(outlined(plate.with("fill", Paint::Card), Paint::Accent, 2.0))
+            .child(label::lines(&lines, ink, (left + 10.0, top - above + 17.0), "start"))
+            .child(self.draw(row, &discs, &self.number(partition)))
+    }
+}

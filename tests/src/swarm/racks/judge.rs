@@ -1,0 +1,237 @@
+//! Checks the marks of a picture of racks against its run. Only the picture's buttons say which node or partition a mark is.
+
+use super::{
+    outcomes,
+    read::{self, Bounds, Cluster, Disc, Head},
+    require,
+};
+use quorate_figures::{
+    copy_rows::{Member, Spot},
+    picture::{Element, legible::illegible},
+    racks::{Rows, Terms, text},
+    text::counted,
+};
+use quorate_model::{
+    quorum::Level,
+    results::{Racks, Run},
+    util::Unit,
+};
+
+type Verdict = Result<(), String>;
+type Spots = [(Spot, [f64; 4])];
+
+/// With more nodes in several racks, nodes are piled.
+const MOST_NODES: usize = 12;
+/// Up to this many partitions, every system that has leaders shows them.
+const FEW: usize = 8;
+
+/// A column's left and right edge, and its nodes.
+struct Column {
+    edges: (f64, f64),
+    nodes: Vec<u32>,
+}
+
+pub fn judge(run: &Run, rows: &Rows) -> Verdict {
+    let picture =
+        Element::svg(rows.drawing.size, String::new(), String::new()).child(rows.drawing.layer.clone());
+    let faults = illegible(&picture);
+    require(faults.is_empty(), || format!("{faults:?}"))?;
+    let tiny = read::of_tag(&picture, "text").into_iter().find(|text| text.number("font-size") < 13.0);
+    require(tiny.is_none(), || format!("too small to read: {tiny:?}"))?;
+    let (clusters, drawn): (Vec<&Racks>, _) =
+        ([run.racks(), run.racks_other()].into_iter().flatten().collect(), read::clusters(&picture));
+    require(clusters.len() == drawn.len(), || "a cluster is missing".into())?;
+    judge_spacing(&drawn, rows.drawing.size)?;
+    for (at, racks) in clusters.into_iter().enumerate() {
+        let spots = &rows.drawing.panels[at].spots;
+        let small = spots.iter().find(|(_, [.., width, height])| width.min(*height) < 23.9);
+        require(small.is_none(), || format!("too small to press: {small:?}"))?;
+        // The second of two clusters may use the header of the first.
+        let header = if drawn[at].heads.is_empty() { 0 } else { at };
+        let columns = columns(&rows.drawing.panels[header].spots);
+        judge_columns(racks, &columns, &drawn[header].heads)?;
+        judge_cards(racks, &columns, &drawn[at], spots)?;
+        judge_rows(racks, &columns, &drawn[at], spots)?;
+        outcomes::judge(racks, &drawn[at], spots)?;
+    }
+    judge_names(run, &read::words(&picture).replace(' ', ""), &rows.drawing.panels[0].spots)
+}
+
+/// The columns are the lowest buttons of the header.
+fn columns(spots: &Spots) -> Vec<Column> {
+    let column = |(spot, [x, y, width, _]): &(Spot, [f64; 4])| {
+        let nodes = match spot {
+            Spot::Member(Member::Node(node)) => vec![*node],
+            Spot::Pile(nodes) => nodes.clone(),
+            _ => return None,
+        };
+        Some((*y, Column { edges: (*x, x + width), nodes }))
+    };
+    let all: Vec<(f64, Column)> = spots.iter().filter_map(column).collect();
+    let lowest = all.iter().map(|(y, _)| *y).fold(0.0, f64::max);
+    all.into_iter().filter(|(y, _)| *y >= lowest).map(|(_, column)| column).collect()
+}
+
+impl Column {
+    fn has(&self, x: f64) -> bool {
+        (self.edges.0..self.edges.1).contains(&x)
+    }
+}
+
+/// No two discs, crowns or boxes overlap, and none is cut.
+fn judge_spacing(clusters: &[Cluster], (width, height): (f64, f64)) -> Verdict {
+    let mut marks: Vec<Bounds> = Vec::new();
+    for cluster in clusters {
+        let copies = cluster.rows.iter().flat_map(|(_, discs)| discs);
+        for Disc { x, y, radius, crown, .. } in cluster.heads.iter().map(|head| &head.disc).chain(copies) {
+            marks.push([x - radius, y - radius, x + radius, y + radius]);
+            marks.extend(crown);
+        }
+        marks.extend(cluster.verdicts.iter().chain(&cluster.folds).map(|sign| sign.bounds));
+    }
+    let cards = clusters.iter().flat_map(|cluster| &cluster.cards).map(|(bounds, _)| bounds);
+    let is_cut = |[left, top, right, bottom]: &&Bounds| {
+        *left < 0.0 || *top < 0.0 || *right > width || *bottom > height
+    };
+    let cut = marks.iter().chain(cards).find(is_cut);
+    require(cut.is_none(), || format!("the mark at {cut:?} is cut"))?;
+    for (at, one) in marks.iter().enumerate() {
+        let overlaps = |other: &&Bounds| {
+            one[0] < other[2] && other[0] < one[2] && one[1] < other[3] && other[1] < one[3]
+        };
+        let other = marks[..at].iter().find(overlaps);
+        require(other.is_none(), || format!("the mark at {one:?} is on {other:?}"))?;
+    }
+    Ok(())
+}
+
+/// Each node is in one column, whose disc has its state, and its name or the size of its pile.
+fn judge_columns(racks: &Racks, columns: &[Column], heads: &[Head]) -> Verdict {
+    let cluster = racks.cluster();
+    let mut all: Vec<u32> = columns.iter().flat_map(|column| column.nodes.clone()).collect();
+    all.sort_unstable();
+    require(all.iter().copied().eq(0..cluster.nodes().len() as u32), || {
+        "the columns don't have all nodes".into()
+    })?;
+    require(heads.len() == columns.len(), || "a column has no disc".into())?;
+    let shares_a_rack = cluster.sites().len() > 1 && cluster.nodes().len() > 4 * cluster.sites().len();
+    let needs_piles = shares_a_rack && cluster.nodes().len() > MOST_NODES;
+    require(!needs_piles || heads.iter().any(|head| head.is_pile), || "many nodes have no piles".into())?;
+    for (column, Head { disc, is_pile, name }) in columns.iter().zip(heads) {
+        let own = cluster.name(racks.node(column.nodes[0]));
+        let is_true = column.nodes.iter().all(|node| racks.is_on(*node) != disc.is_down);
+        require(column.has(disc.x) && is_true, || format!("the column of {own} has {disc:?}"))?;
+        let noun = Terms::of(cluster).node[0];
+        let is_named = match column.nodes.len() {
+            1 if !name.is_empty() => *name == own.replace(' ', "") && own.ends_with(&disc.label),
+            1 => ["", "n", &format!("{noun} ")]
+                .iter()
+                .any(|start| own.eq_ignore_ascii_case(&format!("{start}{}", disc.label))),
+            count => disc.label == counted(count as u64),
+        };
+        require(is_named && *is_pile == (column.nodes.len() > 1), || {
+            format!("{own} is called {name:?} and {disc:?}")
+        })?;
+    }
+    Ok(())
+}
+
+/// A card is red if all its nodes are down. A named rack or data centre is above exactly its own nodes.
+fn judge_cards(racks: &Racks, columns: &[Column], drawn: &Cluster, spots: &Spots) -> Verdict {
+    let between = |left: f64, right: f64| -> Vec<u32> {
+        let inside = columns
+            .iter()
+            .filter(|column| (left..right).contains(&f64::midpoint(column.edges.0, column.edges.1)));
+        let mut nodes: Vec<u32> = inside.flat_map(|column| column.nodes.clone()).collect();
+        nodes.sort_unstable();
+        nodes
+    };
+    for ([left, _, right, _], is_red) in &drawn.cards {
+        let is_down = between(*left, *right).iter().all(|node| !racks.is_on(*node));
+        require(is_down == *is_red, || format!("the card at {left} has the wrong colour"))?;
+    }
+    let (cluster, sites, dcs) = (racks.cluster(), racks.cluster().sites(), racks.cluster().dcs());
+    for (spot, [x, _, width, _]) in spots {
+        let is_in = |node: &u32| match (spot, cluster.nodes()[*node as usize].site) {
+            (Spot::Member(Member::Rack(rack)), site) => site == sites[*rack as usize],
+            (Spot::Member(Member::Dc(dc)), site) => site.dc == dcs[*dc as usize],
+            _ => false,
+        };
+        if matches!(spot, Spot::Member(Member::Rack(_) | Member::Dc(_))) {
+            let own = (0..cluster.nodes().len() as u32).filter(is_in);
+            require(own.eq(between(*x, x + width)), || format!("{spot:?} is above other nodes"))?;
+        }
+    }
+    Ok(())
+}
+
+/// The node whose copy must have a crown.
+fn leader(racks: &Racks, partition: usize) -> Option<u32> {
+    let terms = Terms::of(racks.cluster());
+    let is_real = terms.voters.is_some() || !racks.layout().masters().is_empty();
+    terms.roles.filter(|_| is_real || racks.len() <= FEW)?;
+    // While Redis Cluster is down, it promotes no replica.
+    let first = racks.table().replicas(partition).first().copied();
+    if racks.outage().is_some() { first } else { racks.leader(partition) }.filter(|node| racks.is_on(*node))
+}
+
+/// Each copy of a row's partition is in its node's column, with its state, its number and its crown.
+fn judge_rows(racks: &Racks, columns: &[Column], drawn: &Cluster, spots: &Spots) -> Verdict {
+    let first_number = usize::from(Terms::of(racks.cluster()).node[0] != "broker");
+    let is_local =
+        racks.levels().iter().all(|level| matches!(level, Level::LocalOne(_) | Level::LocalQuorum(_)));
+    for (spot, [_, top, _, height]) in spots {
+        let Spot::Row(partitions) = spot else { continue };
+        let [partition] = partitions[..] else { continue };
+        let (at, number) = (partition as usize, (partition as usize + first_number).to_string());
+        let (_, discs) =
+            drawn.rows.iter().find(|(y, _)| (*top..top + height).contains(y)).ok_or("a row is not drawn")?;
+        let discs: Vec<&Disc> = discs.iter().filter(|disc| !disc.is_trace).collect();
+        let count =
+            |disc: &&Disc| disc.label.strip_prefix('×').and_then(|count| count.parse().ok()).unwrap_or(1);
+        let copies = racks.table().replicas(at);
+        require(discs.iter().map(count).sum::<usize>() == copies.len(), || {
+            format!("partition {at} has {discs:?}")
+        })?;
+        for column in columns {
+            let here: Vec<&Disc> = discs.iter().copied().filter(|disc| column.has(disc.x)).collect();
+            let is_right = |disc: &&Disc| {
+                disc.is_down != racks.is_on(column.nodes[0])
+                    && (is_local || !disc.is_grey)
+                    && (disc.label.is_empty() || disc.label == number || count(disc) > 1)
+            };
+            let crowns = here.iter().filter(|disc| disc.crown.is_some()).count();
+            let agrees = here.iter().map(count).sum::<usize>()
+                == copies.iter().filter(|node| column.nodes.contains(node)).count()
+                && here.iter().all(is_right)
+                && crowns == usize::from(leader(racks, at).is_some_and(|node| column.nodes.contains(&node)));
+            require(agrees, || {
+                format!("partition {at} is on {copies:?}, but below {} are {here:?}", column.nodes[0])
+            })?;
+        }
+    }
+    Ok(())
+}
+
+/// Each failed rack, and each node that the headline names, has a column or its name in the picture.
+fn judge_names(run: &Run, shown: &str, spots: &Spots) -> Verdict {
+    let racks = run.racks().filter(|racks| !racks.is_empty());
+    let Some((racks, cluster)) = racks.map(|racks| (racks, racks.cluster())) else { return Ok(()) };
+    let (headline, sites) = (text::headline(run), cluster.sites());
+    let is_named = |name: &String| headline.split([' ', ',', '.']).any(|word| word == name);
+    let is_piled = |node: &u32| spots.iter().all(|(spot, _)| *spot != Spot::Member(Member::Node(*node)));
+    let piled = (0..cluster.nodes().len() as u32).filter(is_piled);
+    let nodes = piled.map(|node| cluster.name(racks.node(node))).filter(is_named);
+    // A data centre that is down takes all its racks along.
+    let failed = sites.iter().filter(|site| sites.len() > 1 && !racks.has_power(Unit::Rack(site.rack)));
+    let failed = failed.filter(|_| racks.survival().nodes_on() > 0).map(|site| {
+        cluster.name_of(if racks.has_power(Unit::Dc(site.dc)) {
+            Unit::Rack(site.rack)
+        } else {
+            Unit::Dc(site.dc)
+        })
+    });
+    let missing: Vec<String> =
+        nodes.chain(failed).filter(|name| !shown.contains(&name.replace(' ', ""))).collect();
+    require(missing.is_empty(), || format!("{missing:?} can't be found"))
+}
