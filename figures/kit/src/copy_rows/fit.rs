@@ -3,6 +3,7 @@
 use super::{
     Columns, Fate, Severity, TARGET, glyph,
     groups::{Claim, FEW, Groups},
+    row,
 };
 use crate::picture::Room;
 
@@ -32,6 +33,8 @@ pub(super) struct Sizes {
     pub(super) radius: f64,
     gap: f64,
     has_crowns: bool,
+    /// The radius of a disc that counts ten or more copies, if there can be one. Otherwise 0.
+    crowd: f64,
     /// True if every row's name fits on its discs.
     pub(super) has_numbers: bool,
 }
@@ -48,12 +51,12 @@ impl Sizes {
 
     /// The distance between rows.
     pub(super) fn pitch(self) -> f64 {
-        (2.0 * self.radius + self.gap).max(TARGET) + self.headroom()
+        (2.0 * self.radius.max(self.crowd) + self.gap).max(TARGET) + self.headroom()
     }
 
     /// The height of the row for the cluster's own need. Its discs can count hundreds of nodes.
     pub(super) fn need_pitch(self) -> f64 {
-        (self.pitch() - self.headroom()).max(1.5 * TARGET)
+        (self.pitch() - self.headroom()).max(40.0)
     }
 
     /// How far the area that can be pressed reaches from the middle of a disc.
@@ -87,11 +90,18 @@ pub(super) fn side_by_side(
 
 fn steps(panels: &[Groups<'_>], columns: &[Columns], room: Room) -> Vec<Sizes> {
     let has_crowns = panels.iter().any(|groups| groups.has_copy(|copy| copy.is_leader));
+    let most_copies = panels.iter().map(Groups::most_copies).max().unwrap_or(0);
+    let crowd = if columns.iter().any(Columns::has_piles) {
+        row::counting(most_copies, f64::INFINITY).1
+    } else {
+        0.0
+    };
     let widest = columns.iter().map(Columns::radius).fold(f64::INFINITY, f64::min);
     let sizes = |(radius, gap): &(f64, f64)| Sizes {
         radius: radius.min(widest),
         gap: *gap,
         has_crowns,
+        crowd,
         has_numbers: false,
     };
     STEPS[if room.height.is_some() { 0 } else { FIRST_STEP_OF_STILLS }..].iter().map(sizes).collect()
@@ -108,7 +118,8 @@ fn largest(panels: &[Groups<'_>], steps: &[Sizes], fits: &dyn Fn(Sizes) -> bool)
             .shown()
             .all(|partition| glyph::radius_for(&groups.panel.placement.name(partition)) <= sizes.radius)
     };
-    Sizes { has_numbers: panels.iter().all(has_room), ..sizes }
+    // A number could be mistaken for a long count without its sign.
+    Sizes { has_numbers: sizes.crowd == 0.0 && panels.iter().all(has_room), ..sizes }
 }
 
 /// Joins groups if one example of each is too tall. Then harmed groups grow, and then the others.

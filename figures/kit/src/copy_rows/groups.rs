@@ -84,6 +84,12 @@ impl<'a> Groups<'a> {
         candidates.any(|candidate| self.panel.copies(candidate.partition, false).iter().any(matches))
     }
 
+    /// The most copies of a partition that may get a row.
+    pub(super) fn most_copies(&self) -> usize {
+        let candidates = self.all.iter().flat_map(|group| &group.candidates);
+        candidates.map(|candidate| self.panel.copies(candidate.partition, false).len()).max().unwrap_or(0)
+    }
+
     /// Joins the last two neighbours that match. False if there are none.
     pub(super) fn merge(&mut self, are_alike: fn(&Fate, &Fate) -> bool) -> bool {
         let Some(at) = self.all.windows(2).rposition(|pair| are_alike(&pair[0].fates[0], &pair[1].fates[0]))

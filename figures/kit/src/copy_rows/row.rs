@@ -32,11 +32,15 @@ pub(super) fn lowered(y: f64) -> Element {
     Element::group().with("class", "copies").with("transform", format!("translate(0 {})", px(y)))
 }
 
-/// The label of a disc for some copies. A name is left out if it doesn't fit, but a count never is.
-fn label_of(name: &str, count: usize, radius: f64) -> String {
-    let (long, short) =
-        if count > 1 { (format!("×{count}"), count.to_string()) } else { (name.into(), String::new()) };
-    if glyph::radius_for(&long) <= radius { long } else { short }
+/// The label of a disc for several copies, and the radius that it needs. The sign is left out of a long count that has no room for it.
+pub(super) fn counting(count: usize, room: f64) -> (String, f64) {
+    let (signed, bare) = (format!("×{count}"), count.to_string());
+    let (long, short) = (glyph::radius_for(&signed), glyph::radius_for(&bare));
+    match count {
+        ..10 => (signed, 0.0),
+        _ if 2.0 * long <= room => (signed, long),
+        _ => (bare, short),
+    }
 }
 
 impl Row<'_> {
@@ -85,8 +89,12 @@ impl Row<'_> {
         }
         for &Disc { copy: Copy { mark, is_leader, is_new, .. }, count, x, room } in discs {
             let radius = if mark == Mark::Gone { TRACE } else { self.sizes.radius.min(room / 2.0 - 1.0) };
-            let text = if mark == Mark::Gone { String::new() } else { label_of(name, count, radius) };
-            let radius = radius.max(glyph::radius_for(&text));
+            let (text, least) = match count {
+                1 if mark != Mark::Gone && glyph::radius_for(name) <= radius => (name.into(), 0.0),
+                1 => (String::new(), 0.0),
+                _ => counting(count, room - 2.0),
+            };
+            let radius = radius.max(least);
             let scale = self.sizes.crown_scale();
             row = row
                 .child(glyph::copy(mark, is_new, (x, 0.0), radius))
