@@ -128,10 +128,8 @@ impl Followed {
                 Topic::Confirm | Topic::Stored | Topic::Found | Topic::Vote => self.is_in(lane, message),
                 // The answer to a heartbeat also says how far a follower is, and may overtake its confirmation.
                 Topic::HeartbeatHeard => {
-                    let is_saved = |holding: &Holding| {
-                        holding.node == message.from && holding.saved_ns <= message.sent_ns
-                    };
-                    lane.waits.is_some() && self.holdings.iter().any(is_saved)
+                    request.kind.is_write()
+                        && request.position.is_some_and(|position| position <= message.positions[1])
                 }
                 _ => false,
             };
