@@ -85,10 +85,10 @@ mod tests {
     fn the_preview_of_an_example_has_its_headline_and_picture() {
         let example = crate::examples::own_pages()
             .flatten()
-            .find(|it| it.path == "examples/crash-modes/")
+            .find(|it| it.path == "examples/one-crash/")
             .expect("an example");
         let svg = super::of_example(&example.illustration().expect("a picture"));
-        assert!(svg.contains(">Asynchronous<") && svg.contains("x=3 is lost") && !svg.contains("var("));
+        assert!(svg.contains(">Asynchronous<") && svg.contains("“ok”, but lost") && !svg.contains("var("));
     }
 
     #[test]

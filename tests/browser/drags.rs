@@ -7,6 +7,8 @@ use crate::reader::{Reader, mark};
 
 const CRASH: &str = "v=1&s=crash-modes&modes=1&picture=scale";
 const CUT: &str = "v=1&s=blank-leader&do=10.put.x.1_20.cut.n1.n2&picture=scale";
+/// The grip below the picture is that of the second crash, so the first has only its disc.
+const TWO_CRASHES: &str = "v=1&s=crash-modes&modes=1&do=2.put.x.1_20.kill.n3_35.kill.n1&picture=scale";
 const RAFT: &str = "v=1&s=blank-raft&picture=scale";
 const RING: &str = "v=1&s=quarter";
 const RACKS: &str = "v=1&s=kafka-racks";
@@ -16,21 +18,21 @@ const RACKS: &str = "v=1&s=kafka-racks";
 enum To {
     By(i32, i32),
     Mark(&'static str),
-    /// Straight across, as far as another mark.
-    Below(&'static str),
+    /// Straight up or down, as far as another mark.
+    Level(&'static str),
 }
 
 /// The address, the mark, the end of the drag, the keys that make a similar edit, and a pattern for the address after either.
 const DRAGS: [(&str, &str, To, &str, &str); 13] = [
-    (CRASH, "event-0-3", To::By(0, 50), "{ArrowDown}", r"_(3[6-9]|4\d)\.kill\.n1"),
-    (CRASH, "event-0-3", To::By(170, 0), "{ArrowRight}", r"35\.kill\.n2"),
-    (CRASH, "event-0-2", To::By(0, 30), "{ArrowDown}", r"_2[4-9]\.put\.x\.3"),
-    (CRASH, "event-0-2", To::By(170, 0), "{ArrowRight}", r"23\.put\.x\.3\.n2"),
-    (CRASH, "arrowhead-0-2", To::By(0, 30), "{ArrowDown}", r"link=.*n1\.c1\.const"),
-    (CRASH, "repair-0-3", To::By(0, -90), "{ArrowUp}", r"\.up\.n1"),
-    (CRASH, "actor-0-3", To::By(0, 110), "{Enter}", r"split\.n1-n2-c1\.n3"),
-    (CUT, "repair-0-1", To::By(0, -150), "{ArrowUp}", r"\.heal\.n1\.n2"),
-    (RAFT, "knob-0-0", To::Below("actor-0-2"), "{ArrowRight}", r"first=n2"),
+    (CRASH, "event-0-3", To::By(50, 0), "{ArrowRight}", r"_(3[6-9]|4\d)\.kill\.n1"),
+    (CRASH, "event-0-2", To::By(30, 0), "{ArrowRight}", r"_2[4-9]\.put\.x\.3"),
+    (CRASH, "event-0-2", To::By(0, 84), "{ArrowDown}", r"23\.put\.x\.3\.n2"),
+    (TWO_CRASHES, "event-0-1", To::By(0, -84), "{ArrowUp}", r"20\.kill\.n2"),
+    (CRASH, "arrowhead-0-2", To::By(30, 0), "{ArrowRight}", r"link=.*n1\.c1\.const"),
+    (CRASH, "repair-0-3", To::By(-90, 0), "{ArrowLeft}", r"\.up\.n1"),
+    (CRASH, "actor-0-3", To::By(150, 0), "{Enter}", r"split\.n1-n2-c1\.n3"),
+    (CUT, "repair-0-1", To::By(-90, 0), "{ArrowLeft}", r"\.heal\.n1\.n2"),
+    (RAFT, "knob-0-0", To::Level("actor-0-2"), "{ArrowDown}", r"first=n2"),
     (RING, "token-1-0", To::By(-40, 90), "{ArrowRight}", r"&tokens=n1\.(9[1-9]|1\d\d)deg"),
     (RING, "token-3-0", To::By(-330, -30), "{Delete}", r"nodes=n1_n2_n4"),
     (RING, "plus", To::Mark("token-2-0"), "{Enter}", r"nodes=5"),
@@ -41,7 +43,7 @@ fn point(reader: &Reader, from: (i32, i32), to: To) -> Outcome<(i32, i32)> {
     match to {
         To::By(x, y) => Ok((from.0 + x, from.1 + y)),
         To::Mark(part) => reader.centre(&mark(part)).map(|(x, y)| (x - 24, y - 24)),
-        To::Below(part) => Ok((reader.centre(&mark(part))?.0, from.1)),
+        To::Level(part) => Ok((from.0, reader.centre(&mark(part))?.1)),
     }
 }
 
@@ -127,16 +129,16 @@ fn a_copy_can_be_dragged_to_another_node() -> Outcome {
 fn the_headline_follows_during_a_drag_and_escape_cancels_it() -> Outcome {
     let reader = Reader::open(CRASH)?;
     let (x, y) = grip(&reader, "event-0-3")?;
-    let mouse = |kind: &str, y: i32| {
+    let mouse = |kind: &str, x: i32| {
         let event = json!({ "type": kind, "x": x, "y": y, "button": "left", "buttons": 1, "clickCount": 1 });
         reader.cdp("Input.dispatchMouseEvent", &event)
     };
-    mouse("mousePressed", y)?;
-    mouse("mouseMoved", y + 60)?;
+    mouse("mousePressed", x)?;
+    mouse("mouseMoved", x + 60)?;
     reader.says("h1", "n2 became the leader")?;
     reader.keys("{Escape}")?;
     reader.says("h1", "lost an acknowledged write")?;
-    mouse("mouseReleased", y + 60)?;
+    mouse("mouseReleased", x + 60)?;
     assert_eq!(reader.address()?, CRASH);
     assert_eq!(reader.find("button[name=undo]")?.property("disabled")?, true);
     reader.check()

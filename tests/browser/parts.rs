@@ -25,7 +25,7 @@ const RING_PAGE: &[&str] = &["playground", "ring"];
 /// The same, once it has all settings and examples.
 pub(crate) const ANY_PAGE: &[&str] = &["playground", "ring", "vocabulary"];
 pub(crate) const RING_WIDGET: &[&str] = &["widget", "widget_ring"];
-const TIMELINE_PAGE: &[&str] = &["playground", "vocabulary", "timeline", "stage"];
+const TIMELINE_PAGE: &[&str] = &["playground", "vocabulary", "timeline", "stage", "diagrams"];
 
 /// The files of these parts, in alphabetical order.
 pub(crate) fn files_of(parts: &[&str]) -> Outcome<Vec<String>> {

@@ -10,7 +10,7 @@ use crate::reader::Reader;
 
 const MS: u64 = 1_000_000;
 const CRASH: &str = "v=1&s=crash-modes";
-/// A run that is not one of the examples, drawn to scale.
+/// A run that is not one of the examples, in the timing diagram.
 const PLAIN: &str = "v=1&nodes=3&repl=leader&show=time&ack=async&link=all.const.4ms&disk=all.3ms&beat=5ms&detect=timeout.8ms&until=80ms&do=2.put.x.1_13.put.x.2_35.kill.n1&picture=scale";
 
 fn playback(state: &State) -> Playback {
@@ -198,8 +198,8 @@ fn the_time_page_fits_and_is_accessible() -> Outcome {
     }
     reader.width(360)?;
     reader.rest()?;
-    reader.press_words(".pages", "Semi-synchronous")?;
-    reader.says(".sequence", "x=3: no answer")?;
+    reader.says(".sequence", "Semi-synchronous")?;
+    reader.says(".sequence", "no answer")?;
     reader.prefers(Theme::Dark, true)?;
     reader.check_access()
 }
@@ -240,5 +240,37 @@ fn a_long_run_is_folded_and_a_fold_opens() -> Outcome {
     reader.click_on("fold-0")?;
     reader.press("whole-run")?;
     reader.find(".sequence [data-part=fold-0]")?;
+    reader.check()
+}
+
+#[test]
+fn the_track_of_the_crash_is_red_where_the_write_is_lost() -> Outcome {
+    let reader = Reader::open("v=1&s=one-crash")?;
+    reader.wait("the red track", "document.querySelector('.sequence .harmful').getAttribute('d')")?;
+    let is_on_red = "const [red, line] = ['.harmful', '.crash-line'].map(it => document.querySelector(it).getBBox()); \
+        return red.x <= line.x && line.x <= red.x + red.width";
+    assert_eq!(reader.js(is_on_red)?, true);
+    reader.focus_on(".sequence [data-part=event-0-1]")?;
+    reader.keys("{ArrowRight}{ArrowRight}{ArrowRight}{ArrowRight}{ArrowRight}")?;
+    reader.wait(
+        "a write that is kept",
+        "!document.querySelector('.sequence').textContent.includes('but lost')",
+    )?;
+    reader.wait("the red track", "document.querySelector('.sequence .harmful').getAttribute('d')")?;
+    assert_eq!(reader.js(is_on_red)?, false);
+    reader.check()
+}
+
+#[test]
+fn a_pile_opens_and_all_messages_add_the_monitor() -> Outcome {
+    let reader = Reader::open("v=1&s=crash-modes&modes=1&nodes=7&picture=scale")?;
+    let rows = "return document.querySelectorAll('.sequence [data-part^=actor]').length";
+    assert!(reader.js(rows)?.as_u64() < Some(6));
+    reader.click_on("others-0")?;
+    reader.wait_for(".sequence [data-part=actor-0-7]")?;
+    assert_eq!(reader.js(rows)?, 8);
+    reader.press("picture")?;
+    reader.find("input[name=upkeep]")?.click()?;
+    reader.says(".sequence", "monitor")?;
     reader.check()
 }

@@ -377,6 +377,7 @@ const EXAMPLES_OVER_TIME: &[(&str, u64)] = &[
     ("single-node", 0x63b8_2937_7fa4_d819),
     ("leader-follower", 0x610f_5b18_545a_9c21),
     ("sync-async", 0xdd78_9cd9_96e4_7df5),
+    ("one-crash", 0x0989_834c_6de1_f1e6),
     ("crash-modes", 0x18a5_2af7_2892_2546),
     ("slow-follower", 0xd007_1c0c_9e88_7e26),
     ("slowest-of-three", 0x48a3_78b1_ce0c_21be),

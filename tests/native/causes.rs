@@ -30,7 +30,7 @@ fn a_cure_that_only_suits_this_timing_is_not_offered() {
     let explanation = explained("crash-modes&modes=1");
     let cure = &explanation.what_ifs[0];
     assert!(
-        cure.choice.label.starts_with("Wait") && cure.result.to_string().contains("writes take"),
+        cure.choice.label.contains("follower") && cure.result.to_string().contains("writes take"),
         "{}",
         cure.result
     );

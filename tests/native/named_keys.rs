@@ -79,7 +79,9 @@ fn the_ring_tells_owning_from_storing() {
 
 #[test]
 fn named_keys_are_marked_on_the_ring() {
-    has_all(&told("v=1&s=quarter&named=Alice_Bob&keyview=off")[2], &["Alice", "Bob", "180°"]);
+    let [.., picture] = told("v=1&s=quarter&named=Alice_Bob&keyview=off");
+    has_all(&picture, &["Alice", "Bob"]);
+    assert!(!picture.contains(">Ring<"), "the table of keys is drawn instead");
 }
 
 #[test]

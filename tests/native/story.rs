@@ -247,10 +247,10 @@ fn a_second_setup_starts_at_its_first_difference() {
 }
 
 #[test]
-fn the_diagram_to_scale_ends_when_the_story_does() {
+fn the_timing_diagram_ends_when_the_story_does() {
     let end_ms = |text: &str| SequenceView::end_ns(&results(&read(text))) / 1_000_000;
     assert!((30_000..=35_000).contains(&end_ms(&KAFKA.replace("run for: 40 s", "run for: 120 s"))));
-    assert_eq!(end_ms(KAFKA), 40_000);
+    assert_eq!(end_ms(&KAFKA.replace("run for: 40 s", "run for: 36 s")), 36_000);
 }
 
 #[test]

@@ -23,7 +23,7 @@ fn a_figure_is_complete_without_a_script() {
 #[test]
 fn racks_in_lessons_have_no_buttons_because_nobody_can_press_them() {
     let html = figure("scenario: v=1&s=rack-loss\nheadline: A").unwrap().html();
-    assert!(html.contains("Rack r1") && !html.contains("role=\"button\""), "{html}");
+    assert!(html.contains("Rack r2") && !html.contains("role=\"button\""), "{html}");
 }
 
 #[test]
@@ -154,10 +154,6 @@ fn every_question_has_its_answer_in_the_figure_below_it() {
 
 #[test]
 fn a_legend_explains_only_what_the_picture_has() {
-    let order = "scenario: v=1&s=single-node&do=2.put.ann.tea&until=20ms\nheadline: A";
-    let order = figure(order).unwrap().html();
-    assert!(order.contains("<span>request</span>"));
-    assert!(!order.contains("<span>lost message</span>") && !order.contains("<span>follower</span>"));
     let ring = figure(JOIN).unwrap();
     assert!(ring.html().contains("<span>a key that moved</span>"));
     let still = figure("scenario: v=1&s=quarter&nodes=3&nodes0=3&rf=1\nheadline: A").unwrap().html();

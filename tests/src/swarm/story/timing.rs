@@ -233,8 +233,13 @@ impl Band<'_> {
             }
             _ => return Ok(()),
         };
-        let count =
-            green.iter().filter(|arrow| self.messages(arrow).any(|it| it.topic != Topic::Done)).count();
+        let is_answer = |message: &Message| {
+            matches!(
+                (message.topic, message.arrival),
+                (Topic::Confirm | Topic::HeartbeatHeard, Arrival::At(_))
+            )
+        };
+        let count = green.iter().filter(|arrow| self.messages(arrow).any(is_answer)).count();
         require(count == needed, || format!("{count} answers are green, but the leader waits for {needed}"))
     }
 

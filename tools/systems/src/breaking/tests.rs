@@ -303,7 +303,7 @@ fn the_settings_say_which_story_they_are_about() {
         page.work();
     }
     let before = html(&page);
-    assert!(before.contains("Wait until a follower") && !before.contains("original story"));
+    assert!(before.contains("once a follower has it") && !before.contains("original story"));
     page.use_control("row", "0");
     assert!(html(&page).contains("prevented the original story?") && !html(&page).contains("This story"));
     assert!(html(&page).replace('\u{202f}', " ").contains("At 12 ms, n1 crashes."));

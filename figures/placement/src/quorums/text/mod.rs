@@ -13,5 +13,5 @@ pub use sentences::{
     NOT_LINEARIZABLE, availability, cell, headline, meeting, numbers, off, second, sentence, sloppy, take,
     tolerance, writers,
 };
-pub use sets::{SIDES, middle, read_label, sets_description, sets_title, write_label};
+pub use sets::{middle, read_label, sets_description, sets_title, write_label};
 pub use tables::{matrix_sheet, sets_sheet};

@@ -1,13 +1,7 @@
 //! Texts in and around the picture of the write set and the read set.
 
 use super::sentences::{copies, meeting, numbers};
-use quorate_model::quorum::{Quorum, SetMembership};
-
-/// The legend for copies that are in only one of the two sets.
-pub const SIDES: [(SetMembership, &str); 2] = [
-    (SetMembership { in_write_set: true, in_read_set: false }, "write set"),
-    (SetMembership { in_write_set: false, in_read_set: true }, "read set"),
-];
+use quorate_model::quorum::Quorum;
 
 pub fn sets_title(quorum: Quorum) -> String {
     format!("{}: the worst case", numbers(quorum))

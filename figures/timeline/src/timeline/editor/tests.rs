@@ -87,7 +87,7 @@ fn a_crash_moves_in_time_and_to_another_node() {
         Some(Move::Edit(edits, _)) => last_line(CRASH, &edits),
         other => panic!("{other:?}"),
     };
-    assert_eq!([Direction::Down, Direction::Right].map(moved), ["36.kill.n1", "35.kill.n2"]);
+    assert_eq!([Direction::Right, Direction::Down].map(moved), ["36.kill.n1", "35.kill.n2"]);
 }
 
 #[test]

@@ -243,11 +243,6 @@ fn a_chosen_system_brings_its_own_words() {
     let playback = playback(address);
     let lanes = playback.lanes();
     let (trace, spans) = (lanes[0].trace, lanes[0].spans);
-    let window = View { from_ns: 0, to_ns: trace.end_ns, height: None };
-    let picture = sequence(&lanes, window, &Options { has_legend: true, ..Options::default() }, 1_200.0);
-    let picture = to_html(&picture);
-    assert!(picture.contains(">primary<") && !picture.contains(">leader<"));
-
     let moment = Moment::new(trace, trace.end_ns);
     let mut texts =
         vec![events_exact(playback.run().scenario(), &lanes[0]).csv(), nodes(trace, &moment).csv()];

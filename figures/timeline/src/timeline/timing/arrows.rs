@@ -216,16 +216,28 @@ impl Canvas<'_> {
         self.name_arrows(&all);
     }
 
-    /// Each kind of message is named once in a band. What replicas find is named each time.
+    /// Each kind of message is named once in a band. What replicas find, and each version vector, is named each time.
     fn name_arrows(&mut self, all: &[(MessageAt, Kind, Arrow)]) {
         let (lane, layout) = (self.lane, self.layout);
-        let mut named: Vec<Topic> = Vec::new();
+        let (mut named, mut versions) = (Vec::<Topic>::new(), Vec::new());
         let last_awaited = self.band.followed.first().and_then(|request| request.awaited.last());
         for (at, kind, arrow) in all.iter().filter(|(.., arrow)| arrow.end != End::Open) {
             let message = lane.trace.message(*at);
             let label = || text::label(lane.trace, lane.spans, *at);
             let is_first = !named.contains(&message.topic);
             let (words, paint, rank) = match (kind, message.topic) {
+                (_, Topic::Request) if ends_with_pause(lane, message) => {
+                    (format!("{} waits out the pause", label()), Paint::Soft, Rank::Event)
+                }
+                (_, Topic::Write) if lane.trace.has_vectors => {
+                    if versions.contains(&message.version) {
+                        continue;
+                    }
+                    versions.push(message.version);
+                    let point = (arrow.from.0, self.band.y(message.from));
+                    self.label(point, Side::Near, (Paint::Ink, Rank::Event), &[&label()]);
+                    continue;
+                }
                 (Kind::Awaited | Kind::Answer, Topic::Found) => {
                     (found(lane, message, label()), Paint::Soft, Rank::Quiet)
                 }
@@ -255,7 +267,7 @@ impl Canvas<'_> {
             let is_answer = matches!(kind, Kind::Awaited | Kind::Answer);
             let point = arrow.in_gap(layout, !is_answer || message.topic == Topic::Found);
             let side = if is_answer { Side::Right } else { Side::Left };
-            self.label(point, side, (paint, rank), &[&words]);
+            self.label(point, if rank == Rank::Event { Side::Near } else { side }, (paint, rank), &[&words]);
         }
     }
 
@@ -268,6 +280,12 @@ impl Canvas<'_> {
             is_first_try && !has_name && self.lane.trace.operations.len() > 1
         })
     }
+}
+
+/// The request arrived in time, and its arrow is only so long because the node read it late.
+fn ends_with_pause(lane: &Lane<'_>, message: &Message) -> bool {
+    let mut pauses = lane.spans.pauses.all().iter();
+    pauses.any(|pause| pause.actor == message.to && message.arrival == Arrival::At(pause.to_ns))
 }
 
 /// A replica's answer to a read, which says if the read returns something newer.

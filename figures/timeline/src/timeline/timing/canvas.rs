@@ -72,6 +72,8 @@ pub(super) enum Side {
     /// At the height of the point, to its left if possible.
     Left,
     Right,
+    /// Above a point of a row, or else near it.
+    Above,
     /// Around the point.
     On,
 }
@@ -170,6 +172,10 @@ impl<'a> Canvas<'a> {
             }
             Side::Right => beside(1.0).into(),
             Side::On => vec![(x, y)],
+            Side::Above => {
+                let above = [half, 0.0, -half].map(|shift| (x + shift, y - 12.0));
+                above.into_iter().chain(self.centres((x, y), Side::Near, width)).collect()
+            }
             Side::Near => {
                 let shifts = [
                     0.0,

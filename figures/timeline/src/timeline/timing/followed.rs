@@ -8,7 +8,7 @@ use crate::{
 use quorate_model::{
     protocol::leader_follower::Waits,
     trace::{Actor, ActorAt, Arrival, EventKind, Message, MessageAt, OpAt, Operation, Outcome, Style, Topic},
-    util::{IdSet, OrderBy, distinct},
+    util::{IdSet, OrderBy},
 };
 
 /// Green is for answers, so no write has the mint pastel.
@@ -72,7 +72,8 @@ pub(super) fn followed(lane: &Lane<'_>, (from_ns, to_ns): (u64, u64), options: &
         let request = Followed { op, paint, holdings, awaited: Vec::new() };
         Followed { awaited: request.find_awaited(lane), ..request }
     };
-    distinct(ops).into_iter().map(follow).collect()
+    let firsts = ops.iter().enumerate().filter(|(at, op)| !ops[..*at].contains(op));
+    firsts.map(|(_, op)| *op).map(follow).collect()
 }
 
 impl Followed {

@@ -71,7 +71,7 @@ impl Canvas<'_> {
             let look = match note.tone {
                 Tone::Bad => (Paint::Bad, Rank::Harm),
                 Tone::Strong => (Paint::Ink, Rank::Event),
-                Tone::Plain => (Paint::Soft, Rank::Name),
+                Tone::Plain => (Paint::Soft, Rank::Event),
                 Tone::Soft => (Paint::Soft, Rank::Quiet),
             };
             let wordings: Vec<&str> = note.wordings.iter().map(String::as_str).collect();
@@ -105,11 +105,12 @@ impl Canvas<'_> {
                 .iter()
                 .filter(|holding| self.band.has_row(holding.node))
                 .max_by_key(|holding| holding.to_ns.min(lost_ns));
+            // A write with an early timestamp may be lost before any node has stored it.
+            let coordinator = || Some(lane.spans.requests.get(op)?.coordinator?.0);
+            let node = last.map(|holding| holding.node).or_else(coordinator);
             let words = text::is_lost(&text::operation_name(lane.trace, op));
-            remarks.extend(
-                last.filter(|_| !is_failover && lane.trace.keeps != StorageKind::Changes)
-                    .map(|holding| (holding.node, lost_ns, words, true)),
-            );
+            let is_unsaid = !is_failover && lane.trace.keeps != StorageKind::Changes;
+            remarks.extend(node.filter(|_| is_unsaid).map(|node| (node, lost_ns, words, true)));
             if lane.trace.keeps == StorageKind::Versions {
                 remarks.extend(clocks(lane, op).into_iter().flatten());
             }

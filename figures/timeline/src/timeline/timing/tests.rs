@@ -93,7 +93,7 @@ fn the_picture_says_each_wait_and_what_the_crash_does_to_the_write() {
     let said = words("one-crash", 850.0, |options| options);
     let count = |words: &str| said.iter().filter(|text| *text == words).count();
     for once in [
-        "waits 9 ms",
+        "9 ms",
         "waits 20 ms",
         "waits 30 ms",
         "“ok”, but only Oslo has it",

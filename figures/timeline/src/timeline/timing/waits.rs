@@ -137,8 +137,12 @@ impl Canvas<'_> {
                 } else {
                     words::request_name(lane.trace, op)
                 };
-                let above = (left + width_of(&name, SMALL, false) / 2.0, f64::midpoint(top, foot) - 12.0);
-                self.label(above, Side::On, (Paint::Soft, Rank::Quiet), &[&name]);
+                self.label(
+                    (left, f64::midpoint(top, foot)),
+                    Side::Above,
+                    (Paint::Soft, Rank::Quiet),
+                    &[&name],
+                );
             }
         }
         self.add(Layer::Faint, faded(line(bars, Paint::Edge, 3.0), 0.5).with("class", "other-waits"));
@@ -158,6 +162,9 @@ fn answer(lane: &Lane<'_>, op: OpAt) -> (String, Look) {
             }
         }
         Outcome::Ok if !request.matched => ("no".into(), Look::plain(Paint::Ink)),
+        Outcome::Ok if request.kind == OpKind::Insert => {
+            (format!("ok, ID {}", lane.trace.texts.get(request.key)), Look::plain(Paint::Good))
+        }
         Outcome::Ok => ("ok".into(), Look::plain(Paint::Good)),
         Outcome::Fail => ("refused".into(), Look::plain(Paint::Bad)),
         Outcome::Unknown => ("no “ok”".into(), Look::plain(Paint::Soft)),
