@@ -10,7 +10,7 @@ const LOSS: &str = "v=1&s=crash-modes&modes=1";
 #[test]
 fn a_cause_is_numbered_and_its_proof_is_a_link() -> Outcome {
     let reader = Reader::open(&format!("{LOSS}&picture=scale"))?;
-    reader.find(".sequence .causes .missing")?;
+    reader.find(".sequence .causes [data-mark=missing]")?;
     reader.check_access()?;
     reader.press("why")?;
     reader.says("ol.causes", "n1 crashes at 35")?;

@@ -68,16 +68,16 @@ fn the_first_is_one_press_from_home_is_solved_by_mouse_and_is_remembered() -> Ou
 fn a_finger_finds_the_moment_for_a_crash() -> Outcome {
     let reader = open("02-ok-and-gone", (390, 844))?;
     assert_eq!(
-        reader.js("return document.querySelectorAll('.stage [data-part^=event]').length")?,
+        reader.js("return new Set([...document.querySelectorAll('.stage [data-part^=event]')].map(it => it.dataset.part)).size")?,
         1,
         "the write is locked"
     );
     let (x, y) = grip(&reader, "event-0-1")?;
-    let band = reader.js("const { top, height } = document.querySelector('.allowed').getBoundingClientRect(); return top + height * .33")?;
+    let band = reader.js("const { left, width } = document.querySelector('.allowed').getBoundingClientRect(); return left + width * .33")?;
     let to = band.as_f64().ok_or("no band")? as i32;
-    for (kind, y) in [("Start", Some(y)), ("Move", Some(y.midpoint(to))), ("Move", Some(to)), ("End", None)] {
+    for (kind, x) in [("Start", Some(x)), ("Move", Some(x.midpoint(to))), ("Move", Some(to)), ("End", None)] {
         assert_eq!(reader.text(".victory")?, "", "a win counts on release");
-        let points: Vec<_> = y.iter().map(|y| json!({ "x": x, "y": y })).collect();
+        let points: Vec<_> = x.iter().map(|x| json!({ "x": x, "y": y })).collect();
         reader.cdp(
             "Input.dispatchTouchEvent",
             &json!({ "type": format!("touch{kind}"), "touchPoints": points }),

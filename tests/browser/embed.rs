@@ -348,7 +348,7 @@ fn a_figure_exports_its_current_picture() -> Outcome {
         .page
         .js_async("return await document.querySelector('#f0').toSVG({ theme: 'dark', width: 400 })")?;
     let svg = svg.as_str().unwrap_or_default();
-    assert!(svg.starts_with("<svg") && svg.contains("E joined") && svg.contains("#0b0d17"), "{svg}");
+    assert!(svg.starts_with("<svg") && svg.contains("E joined") && svg.contains("#eef0f8"), "{svg}");
     post.page.check()
 }
 

@@ -9,13 +9,13 @@ use crate::reader::Reader;
 
 /// A script that returns the share of the window that the pictures have, whether they and the page stay inside the window, and the
 /// time of the marked event if its mark is inside the picture. Rows and quorums take only as much of their room as they need.
-/// A narrow page scrolls down to its sentence. A stage has no share there: it must fill the width and start below the headline, in
+/// A narrow page scrolls down to its sentence. A stage or a timing diagram has no share there: it must fill the width and start below the headline, in
 /// the upper half of the window.
 const PICTURE: &str = "
     const boxes = [...document.querySelectorAll('main .stage svg:not(svg svg)')].map(it => (it.closest('.rows, .quorum-view .stage > section, .quorum-view .stage') ?? it).getBoundingClientRect()).filter(it => it.width);
     const isIn = (it, all) => it.left >= all.left && it.top >= all.top && it.right <= all.right && it.bottom <= all.bottom;
     const page = document.documentElement, about = document.querySelector('.stage .about');
-    const screen = new DOMRect(0, 0, innerWidth, innerHeight), scrolls = innerWidth < 800 && document.querySelector('.on-stage');
+    const screen = new DOMRect(0, 0, innerWidth, innerHeight), scrolls = innerWidth < 800 && document.querySelector(innerWidth <= 540 ? '.on-stage, .sequence' : '.on-stage');
     const startsIn = it => it.top < innerHeight / 2 && it.left >= 0 && it.right <= innerWidth && it.width > 0.9 * innerWidth;
     return [scrolls ? null : boxes.reduce((sum, it) => sum + it.width * it.height, 0) / innerWidth / innerHeight,
         scrolls ? page.scrollWidth <= innerWidth && isIn(document.querySelector('h1').getBoundingClientRect(), screen) && boxes.every(startsIn)

@@ -202,8 +202,8 @@ fn a_link_in_the_help_closes_it() -> Outcome {
 fn a_handle_is_a_slider_that_says_its_value() -> Outcome {
     for (address, label, key) in [
         ("v=1&s=quarter", "Token of D", "{ArrowRight}"),
-        ("v=1&s=crash-modes&modes=1&picture=scale", "crashes", "{ArrowDown}"),
-        ("v=1&s=crash-modes&modes=1&picture=scale", "Latency from", "{ArrowDown}"),
+        ("v=1&s=crash-modes&modes=1&picture=scale", "crashes", "{ArrowRight}"),
+        ("v=1&s=crash-modes&modes=1&picture=scale", "Latency from", "{ArrowRight}"),
         ("v=1&s=crash-modes&modes=1&picture=story", "n1 crashes", "{ArrowDown}"),
     ] {
         let reader = Reader::open(address)?;

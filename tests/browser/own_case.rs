@@ -67,6 +67,10 @@ fn build(start: &str, actions: &[Do], headline: &str) -> Outcome<(Reader, State)
 /// The values in the cards of the nodes, as screen readers get them.
 fn cards(reader: &Reader) -> Outcome<Vec<String>> {
     reader.press("scale")?;
+    reader.wait_for(".sequence .cards")?;
+    if reader.js("return !!document.querySelector('[data-part=others-0]')")? == true {
+        reader.click_on("others-0")?;
+    }
     let labels = reader
         .js("return [...document.querySelectorAll('.cards [data-part^=actor]')].map(it => it.ariaLabel)")?;
     Ok(labels.as_array().into_iter().flatten().filter_map(|label| label.as_str().map(String::from)).collect())

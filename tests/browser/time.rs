@@ -237,6 +237,7 @@ fn two_views_can_be_shown_side_by_side() -> Outcome {
 fn a_long_run_is_folded_and_a_fold_opens() -> Outcome {
     let reader = Reader::open("v=1&s=far-apart")?;
     reader.find(".sequence [data-part^=message]")?;
+    reader.js("document.querySelector('[data-part=fold-0]').scrollIntoView()")?;
     reader.click_on("fold-0")?;
     reader.press("whole-run")?;
     reader.find(".sequence [data-part=fold-0]")?;

@@ -4,7 +4,7 @@ use crate::{
     board::Board,
     picture::{Element, px},
     player::scrub_step_ns,
-    story::{Pins, Point, Scene, Setup, Stories, Story},
+    story::{Pins, Point, Scene, Setup, Stories, Story, Weight},
     view::{Entry, Results, View},
 };
 use quorate_model::{
@@ -171,7 +171,7 @@ impl SequenceView {
         all_setups(results).into_iter().map(|it| &it.story).collect()
     }
 
-    /// The time up to which the timing diagram draws a run. It leaves out a long end in which no story has a step.
+    /// The time up to which the timing diagram draws a run. It leaves out a long end in which no story has a step that matters.
     pub fn end_ns(results: &Results) -> u64 {
         let until_ns = results.run.scenario().experiment().until_ns();
         let of_story = |story: &Story| {
@@ -179,8 +179,10 @@ impl SequenceView {
             story
                 .beats()
                 .iter()
+                .filter(|beat| beat.weight > Weight::Minor)
                 .map(|beat| beat.until_ns.max(beat.at_ns))
                 .chain(requests)
+                .chain(story.script.iter().map(|line| line.at_ns).filter(|at_ns| *at_ns <= until_ns))
                 .max()
                 .unwrap_or(until_ns)
         };

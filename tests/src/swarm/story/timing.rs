@@ -42,7 +42,7 @@ impl<'a> Timing<'a> {
         let faults = illegible(&self.picture);
         require(faults.is_empty(), || faults.join(", "))?;
         self.ticks()?;
-        let runs = of_class(&self.picture, "run");
+        let runs = marked(&self.picture, "run");
         require(runs.len() == self.lanes.len(), || "a setup has no band".into())?;
         for (number, (lane, run)) in self.lanes.iter().zip(runs).enumerate() {
             let band = Band { lane, number, layout: &self.layout, run };
@@ -65,7 +65,7 @@ impl<'a> Timing<'a> {
     }
 
     fn ticks(&self) -> Result<(), String> {
-        for tick in of_class(&self.picture, "tick") {
+        for tick in marked(&self.picture, "tick") {
             let label = words(tick).replace(',', "");
             let (number, unit) = label.split_once('\u{202f}').unwrap_or((&label, "s"));
             let units = [("ns", 1.0), ("µs", 1e3), ("ms", 1e6), ("s", 1e9), ("min", 6e10), ("h", 3.6e12)];
@@ -81,8 +81,8 @@ impl<'a> Timing<'a> {
     }
 }
 
-pub fn of_class<'a>(picture: &'a Element, class: &str) -> Vec<&'a Element> {
-    picture.descendants().into_iter().filter(|element| element.attribute("class") == Some(class)).collect()
+pub fn marked<'a>(picture: &'a Element, name: &str) -> Vec<&'a Element> {
+    picture.descendants().into_iter().filter(|element| element.attribute("data-mark") == Some(name)).collect()
 }
 
 /// All text in an element.
@@ -164,22 +164,22 @@ impl Band<'_> {
         })
     }
 
-    fn drawn(&self, class: &str) -> Vec<Vec<Point>> {
-        of_class(self.run, class).into_iter().flat_map(pieces).collect()
+    fn drawn(&self, name: &str) -> Vec<Vec<Point>> {
+        marked(self.run, name).into_iter().flat_map(pieces).collect()
     }
 
     fn arrows(&self) -> Result<(), String> {
-        for class in ["copy", "awaited", "answer", "other"] {
-            for arrow in self.drawn(class) {
+        for name in ["copy", "awaited", "answer", "other"] {
+            for arrow in self.drawn(name) {
                 let is_answer =
                     |message: &Message| message.style == Style::Reply || message.topic == Topic::Confirm;
-                let fits = |message: &Message| match class {
+                let fits = |message: &Message| match name {
                     "copy" => !is_answer(message),
                     "answer" => is_answer(message),
                     _ => true,
                 };
                 require(self.messages(&arrow).any(fits), || {
-                    format!("the {class} arrow {arrow:?} is no such message")
+                    format!("the {name} arrow {arrow:?} is no such message")
                 })?;
             }
         }
@@ -253,7 +253,7 @@ impl Band<'_> {
                 (bar.number("y") + bar.number("height") / 2.0 - self.y(request.client)).abs() < ROUNDING;
             self.is_at(left, request.start_ns) && ends && is_in_row && request.outcome != Outcome::Unknown
         };
-        let bars = of_class(self.run, "wait");
+        let bars = marked(self.run, "wait");
         for bar in &bars {
             require(self.followed().any(|(_, request)| is_its(bar, request)), || {
                 "a black bar is no answered request".into()
@@ -268,8 +268,7 @@ impl Band<'_> {
         }
         for text in self.run.descendants().into_iter().filter(|element| element.tag() == "text") {
             let said = words(text);
-            let Some(time) = said.strip_prefix("waits ").or_else(|| Some(said.strip_prefix("ok in ")?))
-            else {
+            let Some(time) = said.strip_prefix("waits ").or_else(|| said.strip_prefix("ok in ")) else {
                 continue;
             };
             let took = |request: &Operation| request.end_ns.map(|end_ns| span(end_ns - request.start_ns));
@@ -277,8 +276,7 @@ impl Band<'_> {
                 format!("“{said}” is false")
             })?;
         }
-        let oks =
-            of_class(self.run, "result").into_iter().filter(|pill| words(pill).starts_with("ok")).count();
+        let oks = marked(self.run, "result").into_iter().filter(|pill| words(pill).starts_with("ok")).count();
         let succeeded = self
             .followed()
             .filter(|(_, it)| it.kind.is_write() && it.matched && it.done_ns().is_some())
@@ -297,7 +295,7 @@ impl Band<'_> {
     }
 
     fn ribbons(&self) -> Result<(), String> {
-        let (trace, ribbons) = (self.lane.trace, of_class(self.run, "ribbon"));
+        let (trace, ribbons) = (self.lane.trace, marked(self.run, "ribbon"));
         let is_on = |ribbon: &Element, node: ActorAt| {
             (ribbon.number("y") - ROUNDING..=ribbon.number("y") + ribbon.number("height"))
                 .contains(&self.y(node))
@@ -366,12 +364,12 @@ impl Band<'_> {
             |event| matches!(event.what, EventKind::Killed | EventKind::Crashed);
         let leads: fn(&Event) -> bool =
             |event| matches!(event.what, EventKind::Leads { .. }) && event.at_ns > 0;
-        for (class, is_it) in [("crash", crashes), ("leads", leads)] {
+        for (name, is_it) in [("crash", crashes), ("leads", leads)] {
             let centre = |mark: &Element| {
                 let disc = mark.descendants().into_iter().find(|element| element.tag() == "circle")?;
                 Some((disc.number("cx"), disc.number("cy")))
             };
-            let marks: Vec<Point> = of_class(self.run, class).into_iter().filter_map(centre).collect();
+            let marks: Vec<Point> = marked(self.run, name).into_iter().filter_map(centre).collect();
             let is_its = |(x, y): &Point, event: &Event| {
                 self.is_at(*x, event.at_ns) && (y - self.y(event.actor)).abs() < ROUNDING
             };
@@ -379,10 +377,10 @@ impl Band<'_> {
                 || self.lane.trace.events.iter().filter(|event| is_it(event) && self.is_seen(event.at_ns));
             for mark in &marks {
                 require(events().any(|event| is_its(mark, event)), || {
-                    format!("“{class}” at {mark:?} didn't happen")
+                    format!("“{name}” at {mark:?} didn't happen")
                 })?;
             }
-            let is_needed = class == "crash" || !self.lane.trace.has_pipeline;
+            let is_needed = name == "crash" || !self.lane.trace.has_pipeline;
             for event in events().filter(|_| is_needed && events().count() <= MOST / 2) {
                 require(marks.iter().any(|mark| is_its(mark, event)), || format!("{event:?} has no mark"))?;
             }
@@ -408,7 +406,7 @@ impl Band<'_> {
                 .map_or(0.0, |other| self.layout.rows(other).map(|(_, y)| y).fold(0.0, f64::max));
             above < y && y < foot.max(top + 5.0)
         };
-        let said = of_class(picture, "verdict").into_iter().find(is_own).map(words).unwrap_or_default();
+        let said = marked(picture, "verdict").into_iter().find(is_own).map(words).unwrap_or_default();
         let is_lost = || {
             consistency::lost(self.lane.trace).iter().any(|lost| self.lane.trace.operation(lost.op) == write)
         };

@@ -44,6 +44,9 @@ pub(super) struct PlayerProps {
     pub(super) is_on_page: bool,
     /// If true, the steps go from caption to caption.
     pub(super) is_presenting: bool,
+    /// Keeps the last caption at the end of the run, for a picture that has a hint of its own.
+    #[prop_or_default]
+    pub(super) keeps_caption: bool,
     /// Replaces the caption during a drag.
     #[prop_or_default]
     pub(super) hint: Option<&'static str>,
@@ -54,7 +57,17 @@ pub(super) struct PlayerProps {
 
 #[component]
 pub(super) fn Player(
-    PlayerProps { track, playing, is_brief, has_slider, is_on_page, is_presenting, hint, own_slider }: &PlayerProps,
+    PlayerProps {
+        track,
+        playing,
+        is_brief,
+        has_slider,
+        is_on_page,
+        is_presenting,
+        keeps_caption,
+        hint,
+        own_slider,
+    }: &PlayerProps,
 ) -> Html {
     let (at_ns, does) = (playing.at_ns, |action| playing.on_action.reform(move |_: MouseEvent| action));
     let (word, drawn, fill) = match playing.is_playing {
@@ -64,7 +77,8 @@ pub(super) fn Player(
     };
     let is_talk = *is_presenting || *is_brief;
     let step = if is_talk { PlayerAction::Stop } else { PlayerAction::Step };
-    let caption = track.caption(at_ns).filter(|_| at_ns < track.until_ns() || *is_presenting);
+    let caption =
+        track.caption(at_ns).filter(|_| at_ns < track.until_ns() || *is_presenting || *keeps_caption);
     let caption = caption
         .map(|(at_ns, words)| html! { <><strong>{ text::short_instant(at_ns) }</strong>{ " " }{ words }</> });
     html! {
@@ -80,7 +94,7 @@ pub(super) fn Player(
                 <Slider track={track.clone()} {at_ns} on_action={playing.on_action.clone()} has_marks={!is_brief} />
                 if !is_brief { <output class="instant">{ track.position(at_ns) }</output> }
             } else {
-                <p class="caption">{ hint.map(Html::from).or(caption).unwrap_or_else(|| html! { if !is_presenting { <span class="invite">{ "Drag the blue marks." }</span> } }) }</p>
+                <p class="caption">{ hint.map(Html::from).or(caption).unwrap_or_else(|| html! { if !is_presenting { <span class="invite">{ "Drag an event to another time." }</span> } }) }</p>
             }
         </div>
     }

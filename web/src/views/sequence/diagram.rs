@@ -248,6 +248,7 @@ pub(super) fn Diagram(
     });
     let now = use_memo((scene.clone(), *at_ns, *is_secret), |_| {
         let layers = [
+            timing::heads(&lanes, layout, *at_ns),
             timing::clock_line(layout, *at_ns),
             timing::veil(layout, *at_ns, *is_secret),
             timing::verdicts(&lanes, layout, *at_ns),
@@ -265,9 +266,10 @@ pub(super) fn Diagram(
     let causes = Shared(use_memo(explained, |(_, explanation, _)| {
         timing::causes(&lanes, layout, room, explanation.as_ref().map_or(&[], |it| &it.causes), *has_numbers)
     }));
-    let [line, veil, verdicts, clock] = &*now;
-    let layers =
-        [ground, hits, &track, line, &highlight, shapes, &causes, veil, verdicts, clock, knobs, handles];
+    let [heads, line, veil, verdicts, clock] = &*now;
+    let layers = [
+        ground, hits, heads, &track, line, &highlight, shapes, &causes, veil, verdicts, clock, knobs, handles,
+    ];
     let (width, height) = layout.size;
     let picture = html! {
         <svg class="picture sequence unscaled" viewBox={view_box(layout.size)} width={px(width)} height={px(height)} role="group" aria-label={timeline::text::title(&lanes)} font-family={FONT}>

@@ -42,7 +42,7 @@ pub(in crate::views) struct Opened<'a> {
 const ADDING: &str = "Under “Edit”, the buttons with a “+” add an event at the time shown, or at the end, after the last request has ended. “Add” also offers another key, a new client and a node that joins.";
 
 const EDITING: [&str; 5] = [
-    "Time runs to the right. Only the requests of the headline have colour, and the others are thin and grey. A crown marks a leader, and a dashed red disc a crash.",
+    "Time runs to the right. Only the requests of the headline have colour, and the others are thin and grey. A crown marks a leader, and a dashed red disc a crash. The small triangle points at the event of the headline.",
     "Drag a crash, a request’s bar or any other event: sideways in time, or up and down to another node. Drag an arrowhead to change a link’s latency. Press any of them for a menu with the same edits.",
     "Drag a name away to cut that node off, or onto another name to put both on one side. Press a node’s line to add an event at that time.",
     ADDING,

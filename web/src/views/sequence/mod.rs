@@ -182,7 +182,7 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
     let announced_ns = (!playing.is_introducing).then_some(described_ns);
     let dock = html! {
         <>
-            <Player {track} {playing} is_brief={!is_page} has_slider={!is_page} is_on_page={is_page} is_presenting={props.is_presenting()} {hint} />
+            <Player {track} {playing} is_brief={!is_page} has_slider={!is_page} is_on_page={is_page} is_presenting={props.is_presenting()} keeps_caption={scene.is_some() && !scenario.is_challenge()} {hint} />
             { choice.clone() }
             // A challenge has no "Edit".
             if is_page && scenario.is_challenge() { { additions(props) } }

@@ -1,7 +1,6 @@
 use super::*;
 use crate::{
-    picture::to_html,
-    timeline::{Options, View, player::sample::playback, sample::MS, sequence, timing::tests::with_three},
+    timeline::{player::sample::playback, sample::MS, timing::tests::with_three},
     view::Headline,
 };
 use quorate_model::trace::{EventKind, MessageAt, Moment, OpAt};

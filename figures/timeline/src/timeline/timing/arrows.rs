@@ -1,6 +1,7 @@
 //! Draws messages as arrows between rows. A copy is solid and an answer dashed.
 
 use super::{
+    MARK,
     canvas::{Canvas, Layer, Rank, Side},
     followed::{Kind, carried, end_ns},
     layout::{Band, DiagramLayout},
@@ -142,14 +143,14 @@ impl Sheaf {
 
     pub(super) fn draw(
         self,
-        class: &'static str,
+        name: &'static str,
         paint: Paint,
         width: f64,
         dashes: Option<&'static str>,
     ) -> Element {
         let Sheaf { lines, heads, crosses } = self;
         Element::group()
-            .child(dashed(line(lines, paint, width), dashes).with("class", class))
+            .child(dashed(line(lines, paint, width), dashes).with(MARK, name))
             .children((!heads.0.is_empty()).then(|| Element::path(heads.0, paint)))
             .children((!crosses.0.is_empty()).then(|| line(crosses, Paint::Bad, 2.0)))
     }
@@ -196,9 +197,9 @@ impl Canvas<'_> {
             corners.windows(2).for_each(|pair| self.space.add_line(pair[0], pair[1], weight));
             if arrow.end != End::Open {
                 let (x, y) = arrow.to;
-                [-4.0, 4.0]
-                    .into_iter()
-                    .for_each(|side| self.space.add_line((x - 5.0, y - side), (x + 5.0, y + side), weight));
+                for side in [-4.0, 4.0] {
+                    self.space.add_line((x - 5.0, y - side), (x + 5.0, y + side), weight);
+                }
             }
         }
         let firsts = all

@@ -1,7 +1,7 @@
 //! Draws the marks of a run, band by band. Shapes come first, and words then take the room that is left.
 
 use super::{
-    crash,
+    MARK, crash,
     layout::{Band, DiagramLayout},
     space::{Area, Hides, Space, around, middle, width_of},
 };
@@ -31,7 +31,7 @@ impl Marks {
             let mut canvas = Canvas::new(lane, layout, band);
             canvas.draw();
             let layers = canvas.layers.map(|layer| Element::group().children(layer));
-            shapes.push(Element::group().with("class", "run").children(layers));
+            shapes.push(Element::group().with(MARK, "run").children(layers));
             handles.push(Element::group().children(canvas.handles));
             rests.push((canvas.space, canvas.lines));
         }
@@ -111,6 +111,7 @@ impl<'a> Canvas<'a> {
             .into_iter()
             .chain(super::ground::site_areas(layout, band))
             .for_each(|area| space.take(area));
+        super::clock::pointer_area(layout).into_iter().for_each(|area| space.take(area));
         for row in &band.rows {
             space.add_line((layout.left, row.y), (layout.right(), row.y), Hides::Faint);
         }

@@ -1,14 +1,14 @@
 //! Draws the time axis: its numbers, its folds, and the clock.
 
 use super::{
-    Fold, crash,
+    Fold, MARK, crash,
     layout::{DiagramLayout, NUMBERS},
-    space::{Area, Hides, Space, middle, width_of},
+    space::{Area, Hides, Space, around, middle, width_of},
 };
 use crate::{
     marks,
     picture::{Element, Paint, Part, Path},
-    shapes::{SMALL, bold, disc, line, slab, text},
+    shapes::{SMALL, bold, disc, line, polygon, slab, text},
     text::{several, span},
     timeline::{Lane, text::short_instant},
 };
@@ -69,7 +69,7 @@ pub fn clock(lanes: &[Lane<'_>], layout: &DiagramLayout, at_ns: u64) -> Element 
         let area: Area = claim(&mut space, layout.x(tick_ns), width_of(&words, SMALL, false))?;
         // A number that the edge pushes aside would name the wrong place.
         ((middle(area).0 - layout.x(tick_ns)).abs() < 12.0)
-            .then(|| text(middle(area), &words, SMALL, Paint::Soft).with("class", "tick"))
+            .then(|| text(middle(area), &words, SMALL, Paint::Soft).with(MARK, "tick"))
     };
     let numbers = Element::group().children(layout.axis.gridlines().into_iter().filter_map(number));
     let reach = Element::rect((layout.left - 4.0, layout.foot), (layout.axis.length + 8.0, NUMBERS))
@@ -87,13 +87,31 @@ pub fn clock(lanes: &[Lane<'_>], layout: &DiagramLayout, at_ns: u64) -> Element 
     Element::group()
         .child(if layout.options.has_slider { slider(axis, layout, at_ns) } else { axis })
         .children(folds)
+        .children(pointer(layout))
         .children(plus)
         .children(layout.options.has_legend.then(|| super::legend::legend(layout)))
 }
 
+/// The place of the small triangle that points at the event of the headline, at the top of the first band.
+pub(super) fn pointer_area(layout: &DiagramLayout) -> Option<Area> {
+    let at_ns = layout.options.about_ns.filter(|at_ns| layout.shows(*at_ns))?;
+    Some(around((layout.x(at_ns), layout.bands.first()?.below_title + 3.5), (8.0, 5.0)))
+}
+
+fn pointer(layout: &DiagramLayout) -> Option<Element> {
+    let triangle =
+        polygon(&[(0.0, 2.5), (4.0, -2.5), (-4.0, -2.5)], middle(pointer_area(layout)?), 1.0, Paint::Soft);
+    Some(
+        triangle
+            .with("class", "about")
+            .with("data-at", layout.options.about_ns?.to_string())
+            .with("pointer-events", "none"),
+    )
+}
+
 fn slider(axis: Element, layout: &DiagramLayout, at_ns: u64) -> Element {
     axis.pressable(Part::Clock, "handle clock", "Time".into(), true)
-        .sliding((at_ns.min(layout.axis.to_ns), layout.axis.to_ns), short_instant(at_ns))
+        .sliding((at_ns, layout.axis.to_ns), short_instant(at_ns))
 }
 
 /// Three dots, or the number of requests that a fold hides.
@@ -131,7 +149,7 @@ fn fold_mark(
     let button = layout
         .is_editable()
         .then(|| button.pressable(Part::Fold(number), "press", format!("{label}, folded. Open"), true));
-    Element::group().with("class", "cut-out").child(drawn).children(button)
+    Element::group().with(MARK, "cut-out").child(drawn).children(button)
 }
 
 /// Dims everything after an instant or, if it is a secret, hides it.

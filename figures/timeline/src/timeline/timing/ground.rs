@@ -1,6 +1,7 @@
 //! Draws the bands without their runs: titles, who is who, and the rails.
 
 use super::{
+    MARK,
     layout::{
         Band, DiagramLayout, NAME_SHARE, TITLE_COLUMN, TITLE_LINE, TITLE_TYPE, Titles, name_width, padding,
     },
@@ -37,9 +38,9 @@ fn of_band(lane: &Lane<'_>, layout: &DiagramLayout, band: &Band) -> Element {
     let times = layout.axis.gridlines().into_iter().map(|at_ns| layout.x(at_ns));
     let grid = times.fold(Path::default(), |path, x| path.to((x, top)).line((x, foot)));
     let moment = Moment::new(lane.trace, layout.axis.from_ns);
-    let heads = band.rows.iter().map(|row| head(lane, layout, (band.number, row), &moment));
+    let heads = band.rows.iter().map(|row| head(lane, layout, row, &moment));
     Element::group()
-        .with("class", "setup")
+        .with(MARK, "setup")
         .child(card)
         .children(allowed_time(layout, band))
         .child(line(grid, Paint::Line, 1.0).with("opacity", ".55"))
@@ -50,7 +51,7 @@ fn of_band(lane: &Lane<'_>, layout: &DiagramLayout, band: &Band) -> Element {
         ))
         .children(titles(lane, layout, band))
         .children(band.rows.iter().filter_map(|row| site(layout, band, row)))
-        .child(Element::group().with("class", "cards").children(heads))
+        .children(heads)
 }
 
 /// A rail has gaps while its node is down, or outside the cluster.
@@ -81,7 +82,7 @@ fn allowed_time(layout: &DiagramLayout, band: &Band) -> Option<Element> {
 }
 
 /// A row's name and figure, as they are when the picture begins.
-fn head(lane: &Lane<'_>, layout: &DiagramLayout, (number, row): (u8, &Row), moment: &Moment) -> Element {
+fn head(lane: &Lane<'_>, layout: &DiagramLayout, row: &Row, moment: &Moment) -> Element {
     let (radius, centre @ (x, y)) = (layout.sizes.radius, (layout.discs(), row.y));
     let (first, is_pile) = (row.actors[0], row.actor().is_none());
     let state = state::of(lane, moment, first);
@@ -106,21 +107,37 @@ fn head(lane: &Lane<'_>, layout: &DiagramLayout, (number, row): (u8, &Row), mome
         .children(name)
         .children(is_pile.then(|| figure((x + 4.0, y + 3.0))))
         .child(figure(centre));
-    if !layout.is_editable() {
-        return match lane.trace.actor(first) {
-            Actor::Node(id) if !is_pile => drawn.with_part(Part::node(id)),
-            Actor::Client(id) if !is_pile => drawn.with_part(Part::Client(id)),
-            _ => drawn,
-        };
+    match lane.trace.actor(first) {
+        _ if is_pile || layout.is_editable() => drawn,
+        Actor::Node(id) => drawn.with_part(Part::node(id)),
+        Actor::Client(id) => drawn.with_part(Part::Client(id)),
+        Actor::Monitor => drawn,
     }
-    let width = name_width(row, layout.size.0) + 2.0 * radius + 14.0;
-    let height = layout.sizes.pitch.min(2.0 * radius + 12.0);
-    let button = button(around((x + radius + 4.0 - width / 2.0, y), (width, height)));
-    drawn.child(if is_pile {
-        button.pressable(Part::Others(number), "press", format!("{}, folded. Open", row.name), true)
-    } else {
-        button.pressable(Part::Actor(number, first), "press handle card", state.label(&row.name), true)
-    })
+}
+
+/// The buttons on the heads of the rows. Their labels tell screen readers the state at an instant.
+pub fn heads(lanes: &[Lane<'_>], layout: &DiagramLayout, at_ns: u64) -> Element {
+    let radius = layout.sizes.radius;
+    let of_band = |(lane, band): (&Lane<'_>, &Band)| {
+        let moment = Moment::new(lane.trace, at_ns);
+        let head = |row: &Row| {
+            let width = name_width(row, layout.size.0) + 2.0 * radius + 14.0;
+            let height = (layout.sizes.pitch - 4.0).min(2.0 * radius + 6.0);
+            let button =
+                button(around((layout.discs() + radius + 4.0 - width / 2.0, row.y), (width, height)));
+            let (part, class, label) = match row.actor() {
+                Some(actor) => (
+                    Part::Actor(band.number, actor),
+                    "press handle card",
+                    state::of(lane, &moment, actor).label(&row.name),
+                ),
+                None => (Part::Others(band.number), "press", format!("{}, folded. Open", row.name)),
+            };
+            button.pressable(part, class, label, true)
+        };
+        Element::group().with("class", "cards").children(band.rows.iter().map(head))
+    };
+    Element::group().children(lanes.iter().zip(&layout.bands).filter(|_| layout.is_editable()).map(of_band))
 }
 
 fn button([left, top, right, foot]: Area) -> Element {
@@ -144,7 +161,7 @@ pub(super) fn site_areas<'a>(layout: &'a DiagramLayout, band: &'a Band) -> impl 
 
 fn site(layout: &DiagramLayout, band: &Band, row: &Row) -> Option<Element> {
     let (name, area @ [left, top, _, foot]) = site_area(layout, row)?;
-    let drawn = text_from((left, f64::midpoint(top, foot)), &name, SMALL, Paint::Soft).with("class", "site");
+    let drawn = text_from((left, f64::midpoint(top, foot)), &name, SMALL, Paint::Soft).with(MARK, "site");
     let pressed = layout
         .is_editable()
         .then(|| button(area).pressable(Part::Site(band.number, row.actors[0]), "press", name, true));

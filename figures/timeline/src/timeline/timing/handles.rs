@@ -86,8 +86,8 @@ impl Canvas<'_> {
                 let (part, is_stop) =
                     (Part::Event(self.band.number, index as u32), layout.crash != Some(index));
                 self.handles.push(handle(group, lane, part, line, is_stop));
-            } else {
-                drawn.into_iter().for_each(|drawn| self.add(Layer::Words, drawn));
+            } else if let Some(drawn) = drawn {
+                self.add(Layer::Words, drawn);
             }
         }
     }

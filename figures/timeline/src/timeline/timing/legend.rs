@@ -23,8 +23,10 @@ fn arrow(kind: Kind) -> Element {
     kind.draw(&[Arrow::between((1.0, 0.0), (MARK, 0.0))], true)
 }
 
-/// Each mark starts at the origin.
-const ENTRIES: [(fn() -> Element, &str); 7] = [
+/// A mark that starts at the origin, and its meaning.
+type Entry = (fn() -> Element, &'static str);
+
+const ENTRIES: [Entry; 7] = [
     (|| bar([0.0, -6.0, MARK, 6.0], true), "the client waits"),
     (|| ribbon([1.0, -5.0, MARK - 1.0, 5.0], 11.0, WRITE), "saves the write, then has it"),
     (|| arrow(Kind::Carries(WRITE)), "a copy"),
@@ -57,7 +59,7 @@ pub(super) fn height(width: f64) -> f64 {
 
 pub(super) fn legend(layout: &DiagramLayout) -> Element {
     let (width, top) = (layout.size.0, layout.size.1 - height(layout.size.0) + ROW / 2.0 + 6.0);
-    let entry = |((mark, words), (x, y)): ((fn() -> Element, &str), Point)| {
+    let entry = |((mark, words), (x, y)): (Entry, Point)| {
         let moved = Element::group()
             .with("transform", format!("translate({} {})", px(padding(width) + x), px(top + y)));
         moved.child(mark()).child(text_from((MARK + 8.0, 0.0), words, SMALL, Paint::Soft))

@@ -37,7 +37,7 @@ pub use clock::{clock, clock_line, veil};
 pub use crash::{CrashTrials, harmful_times, invitation};
 pub use followed::carried;
 pub(super) use followed::end_ns;
-pub use ground::ground;
+pub use ground::{ground, heads};
 pub use hits::{knobs, press_targets};
 pub use holdings::Holding;
 pub use layout::{DiagramLayout, Held};
@@ -46,6 +46,9 @@ pub use verdict::verdicts;
 use super::{Lane, Options, View, text};
 use crate::picture::Element;
 
+/// The attribute that says what a shape means. A class could clash with those of the page around a still.
+const MARK: &str = "data-mark";
+
 /// The whole diagram as a still picture, with a title and a description.
 pub fn sequence(lanes: &[Lane<'_>], view: View, options: &Options, width: f64) -> Element {
     let layout = DiagramLayout::new(lanes, view, options.clone(), width);
@@ -53,10 +56,11 @@ pub fn sequence(lanes: &[Lane<'_>], view: View, options: &Options, width: f64) -
         .children(still_layers(lanes, &layout))
 }
 
-pub(super) fn still_layers(lanes: &[Lane<'_>], layout: &DiagramLayout) -> [Element; 6] {
+pub(super) fn still_layers(lanes: &[Lane<'_>], layout: &DiagramLayout) -> [Element; 7] {
     let (Marks { shapes, handles, .. }, now_ns) = (Marks::new(lanes, layout), layout.now_ns);
     [
         ground(lanes, layout),
+        heads(lanes, layout, now_ns),
         clock_line(layout, now_ns),
         shapes,
         handles,

@@ -1,6 +1,7 @@
 //! Draws what happens to nodes: crashes, restarts, pauses and changes of their role.
 
 use super::{
+    MARK,
     canvas::{Canvas, Layer, MOST, Rank, Side},
     space::{Hides, around},
 };
@@ -53,7 +54,7 @@ impl Canvas<'_> {
         }
         self.add(
             Layer::Faint,
-            faded(dashed(line(down, Paint::Bad, 1.5), Some("3 6")), 0.7).with("class", "down"),
+            faded(dashed(line(down, Paint::Bad, 1.5), Some("3 6")), 0.7).with(MARK, "down"),
         );
         for span in spans.pauses.all().iter().filter(|span| band.has_row(span.actor)) {
             let Some((left, right)) = layout.stretch(span.from_ns, span.to_ns) else { continue };
@@ -94,7 +95,7 @@ impl Canvas<'_> {
         let value = held.map(|request| request.paint);
         let mark = match event.what {
             EventKind::Killed | EventKind::Crashed => {
-                Server { is_down: true, ..Server::default() }.draw(point, radius + 1.0).with("class", "crash")
+                Server { is_down: true, ..Server::default() }.draw(point, radius + 1.0).with(MARK, "crash")
             }
             EventKind::Restarted => {
                 let ink = if value.is_some() { Paint::OnValue } else { Paint::Ink };
@@ -110,7 +111,7 @@ impl Canvas<'_> {
                 Element::group()
                     .child(disc(point, radius + 3.0, Paint::Card))
                     .child(leader)
-                    .with("class", "leads")
+                    .with(MARK, "leads")
             }
             _ => disc(point, 3.5, Paint::Ink),
         };

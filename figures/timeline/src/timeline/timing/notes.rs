@@ -2,6 +2,7 @@
 //! writes, and the results of statements.
 
 use super::{
+    MARK,
     canvas::{Canvas, Layer, MOST, Rank, Side},
     space::Hides,
 };
@@ -45,7 +46,7 @@ impl Canvas<'_> {
         }
         self.add(
             Layer::Faint,
-            line(timers, Paint::CrownLine, 2.0).with("opacity", ".6").with("class", "timers"),
+            line(timers, Paint::CrownLine, 2.0).with("opacity", ".6").with(MARK, "timers"),
         );
         let notes =
             overlay.notes.iter().filter_map(|note| Some((note.symbol?, self.point(note.actor, note.at_ns)?)));

@@ -2,6 +2,7 @@
 //! window is the time from an "ok" until a second node has the write.
 
 use super::{
+    MARK,
     canvas::{Canvas, LINE, Layer, Rank, Side},
     followed::Followed,
     holdings::Holding,
@@ -25,13 +26,13 @@ pub(super) fn ribbon([left, top, right, foot]: Area, solid_from: f64, paint: Pai
     };
     Element::group()
         .child(bar(left, Paint::Card))
-        .children((solid_from < right).then(|| bar(solid_from, paint).with("class", "saved")))
-        .child(outlined(bar(left, Paint::None), paint.edge(), 1.2).with("class", "ribbon"))
+        .children((solid_from < right).then(|| bar(solid_from, paint).with(MARK, "saved")))
+        .child(outlined(bar(left, Paint::None), paint.edge(), 1.2).with(MARK, "ribbon"))
 }
 
 /// The tint of the time in which only one node has a write.
 pub(super) fn window(outline: Path) -> Element {
-    Element::path(outline.close().0, Paint::Bad).with("fill-opacity", ".17").with("class", "window")
+    Element::path(outline.close().0, Paint::Bad).with("fill-opacity", ".17").with(MARK, "window")
 }
 
 impl Canvas<'_> {
@@ -135,9 +136,10 @@ impl Canvas<'_> {
         let corners = [(bend, top), (bend, top + half), (right, foot - half), (right, foot), (left, foot)];
         self.add(Layer::Faint, window(corners.into_iter().fold(Path::default().to((left, top)), Path::line)));
 
+        let before_crash = if sent.is_none() && own.to_ns <= span.to_ns { layout.sizes.radius } else { 0.0 };
         let long = format!("“ok”, but only {} has it", actor(lane.trace, span.actor));
         let (room, y) = (
-            f64::midpoint(bend, right) - left,
+            f64::midpoint(bend, right) - left - before_crash,
             top + half + (foot - top).signum() * (layout.sizes.pitch - layout.sizes.ribbon / 2.0) / 2.0,
         );
         let y =
@@ -148,7 +150,7 @@ impl Canvas<'_> {
         {
             Some(words) => self.label((left + room / 2.0, y), Side::On, (Paint::Bad, Rank::Harm), &[words]),
             None => {
-                self.label((left, y), Side::Left, (Paint::Bad, Rank::Event), &["only one copy", "one copy"])
+                self.label((left, y), Side::Left, (Paint::Bad, Rank::Event), &["only one copy", "one copy"]);
             }
         }
         Some(())

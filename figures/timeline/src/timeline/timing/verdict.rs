@@ -1,6 +1,7 @@
 //! Each band ends in a pill that says how its setup fared.
 
 use super::{
+    MARK,
     canvas::{pill, pill_width},
     layout::{Band, DiagramLayout, Titles, padding},
     space::Area,
@@ -85,7 +86,7 @@ pub fn verdicts(lanes: &[Lane<'_>], layout: &DiagramLayout, at_ns: u64) -> Eleme
     let draw = |(lane, band): (&Lane<'_>, &Band)| {
         let ([left, top, right, foot], (words, look)) = (band.verdict?, verdict(lane, band, at_ns)?);
         let half = Some(pill_width(&words) / 2.0).filter(|half| 2.0 * half <= right - left + 0.5)?;
-        Some(pill((right - half, f64::midpoint(top, foot)), &words, look).with("class", "verdict"))
+        Some(pill((right - half, f64::midpoint(top, foot)), &words, look).with(MARK, "verdict"))
     };
     Element::group().with("pointer-events", "none").children(lanes.iter().zip(&layout.bands).filter_map(draw))
 }

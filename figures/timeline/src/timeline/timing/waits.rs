@@ -1,6 +1,7 @@
 //! A client's wait is a bar, so the bands also read as a bar chart.
 
 use super::{
+    MARK,
     canvas::{Canvas, LINE, Layer, Rank, Side, pill_width},
     space::{Area, Hides, around, touch, width_of},
 };
@@ -22,9 +23,9 @@ pub(super) fn bar([left, top, right, foot]: Area, is_answered: bool) -> Element 
     let bar = Element::rect((left, top), (right - left, foot - top))
         .with("rx", f64::min(6.0, (right - left) / 2.0));
     if is_answered {
-        bar.with("fill", Paint::Ink).with("class", "wait")
+        bar.with("fill", Paint::Ink).with(MARK, "wait")
     } else {
-        outlined(bar.with("fill", Paint::Well), Paint::Edge, 1.2).with("class", "open-wait")
+        outlined(bar.with("fill", Paint::Well), Paint::Edge, 1.2).with(MARK, "open-wait")
     }
 }
 
@@ -59,7 +60,9 @@ impl Canvas<'_> {
                 !others.into_iter().any(|other| touch(other, area)) && self.write_in_bar(*op, *area);
             unsaid.push(!is_said);
         }
-        all.iter().for_each(|(_, area)| self.space.take(*area));
+        for (_, area) in &all {
+            self.space.take(*area);
+        }
         for ((op, area), needs_time) in all.into_iter().zip(unsaid) {
             self.result(op, area, needs_time);
         }
@@ -110,7 +113,7 @@ impl Canvas<'_> {
                     self.centres((right, y), Side::Near, width)
                 };
                 if let Some((_, pill)) = self.pill(&centres, words, look) {
-                    return self.add(Layer::Words, pill.with("class", "result"));
+                    return self.add(Layer::Words, pill.with(MARK, "result"));
                 }
             }
         }
@@ -145,7 +148,7 @@ impl Canvas<'_> {
                 );
             }
         }
-        self.add(Layer::Faint, faded(line(bars, Paint::Edge, 3.0), 0.5).with("class", "other-waits"));
+        self.add(Layer::Faint, faded(line(bars, Paint::Edge, 3.0), 0.5).with(MARK, "other-waits"));
     }
 }
 

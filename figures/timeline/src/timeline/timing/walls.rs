@@ -2,6 +2,7 @@
 //! nodes too, so a dashed line joins the link's two ends instead.
 
 use super::{
+    MARK,
     canvas::{Canvas, Layer, Rank, Side},
     layout::Band,
     space::Hides,
@@ -105,10 +106,10 @@ impl Canvas<'_> {
                     )
                 };
                 let tear = (1..=teeth as u32).map(tip).fold(Path::default().to(tip(0)), Path::line);
-                self.add(Layer::Faint, line(tear, Paint::Bad, 1.6).with("class", "tear"));
-                [-TOOTH.1, TOOTH.1].into_iter().for_each(|down| {
-                    self.space.add_line((left, wall.y + down), (right, wall.y + down), Hides::Strong)
-                });
+                self.add(Layer::Faint, line(tear, Paint::Bad, 1.6).with(MARK, "tear"));
+                for down in [-TOOTH.1, TOOTH.1] {
+                    self.space.add_line((left, wall.y + down), (right, wall.y + down), Hides::Strong);
+                }
             } else {
                 for (at_ns, paint) in [(wall.from_ns, Paint::Bad), (wall.to_ns, Paint::Edge)] {
                     if layout.shows(at_ns) {
@@ -127,9 +128,11 @@ impl Canvas<'_> {
         let (top, foot) = ((x, ends[0]), (x, ends[ends.len() - 1]));
         self.add(
             Layer::Arrows,
-            dashed(line(Path::default().to(top).line(foot), paint, 2.0), Some("2 5")).with("class", "link"),
+            dashed(line(Path::default().to(top).line(foot), paint, 2.0), Some("2 5")).with(MARK, "link"),
         );
         self.space.add_line(top, foot, Hides::Strong);
-        ends.iter().for_each(|y| self.add(Layer::Discs, disc((x, *y), 4.0, paint)));
+        for y in ends {
+            self.add(Layer::Discs, disc((x, *y), 4.0, paint));
+        }
     }
 }
