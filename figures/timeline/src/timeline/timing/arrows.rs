@@ -272,13 +272,10 @@ impl Canvas<'_> {
         }
     }
 
-    /// A request is named on its arrow, unless it is the only one or its ribbon has room for its name.
+    /// A read is named on the arrow of its first try. A write has its ribbon for that.
     fn needs_name(&self, message: &Message) -> bool {
-        let request = message.op.map(|op| self.lane.trace.operation(op));
-        request.is_some_and(|request| {
-            let is_first_try = (request.client, request.start_ns) == (message.from, message.sent_ns);
-            let has_name = request.kind.is_write() && !self.layout.sizes.is_small;
-            is_first_try && !has_name && self.lane.trace.operations.len() > 1
+        message.op.map(|op| self.lane.trace.operation(op)).is_some_and(|request| {
+            !request.kind.is_write() && (request.client, request.start_ns) == (message.from, message.sent_ns)
         })
     }
 }

@@ -184,7 +184,9 @@ fn titles(lane: &Lane<'_>, layout: &DiagramLayout, band: &Band) -> Vec<Element> 
     };
     let mut drawn = lines(&band.title, (left, first), true);
     let (buttons, has_buttons) = (BUTTONS[0] + BUTTONS[1], layout.is_editable() && layout.bands.len() > 1);
-    let explanation = capital(&lane.subtitle);
+    // A real system's settings keep their spelling.
+    let explanation =
+        if lane.subtitle.contains('=') { lane.subtitle.clone() } else { capital(&lane.subtitle) };
     let corner = if layout.titles == Titles::Above {
         let end = band.verdict.map_or(layout.right(), |area| area[0]);
         let start = left + band.title.first().map_or(0.0, |title| width_of(title, TITLE_TYPE, true)) + 12.0;

@@ -45,6 +45,7 @@ impl Canvas<'_> {
         let mut all: Vec<(&Followed, &Holding)> =
             all.filter(|(_, holding)| band.has_row(holding.node)).collect();
         all.order_by_key(|(_, holding)| holding.from_ns);
+        let mut named = Vec::new();
         for (at, (request, holding)) in all.iter().enumerate() {
             let Some((left, right)) = layout.stretch(holding.from_ns, holding.to_ns) else { continue };
             let (y, half) = (band.y(holding.node), layout.sizes.ribbon / 2.0);
@@ -61,24 +62,42 @@ impl Canvas<'_> {
 
             let next = all[at + 1..].iter().find(|other| is_alongside(other));
             let end = next.map_or(right, |(_, next)| layout.x(next.from_ns).min(right));
-            if !layout.sizes.is_small && !is_shared {
-                if holding.saved_ns <= layout.now_ns.min(holding.to_ns) {
-                    self.inscribe("disk", (left, solid_from.min(end)), y, false);
-                }
-                if request.holdings.first() == Some(holding) {
-                    self.inscribe(
-                        &request_name(self.lane.trace, request.op),
-                        (solid_from + 5.0, end),
-                        y,
-                        true,
-                    );
-                }
+            let has_room = !layout.sizes.is_small && !is_shared;
+            if has_room && holding.saved_ns <= layout.now_ns.min(holding.to_ns) {
+                self.inscribe("disk", (left, solid_from.min(end)), y, false);
             }
+            let name = request_name(self.lane.trace, request.op);
+            if has_room
+                && request.holdings.first() == Some(holding)
+                && self.inscribe(&name, (solid_from + 5.0, end), y, true)
+            {
+                named.push(request.op);
+            }
+        }
+        for request in band.followed.iter().filter(|request| !named.contains(&request.op)) {
+            self.name_write(request);
         }
     }
 
-    /// Writes into a ribbon, at the first place that nothing crosses.
-    fn inscribe(&mut self, words: &str, (from, to): (f64, f64), y: f64, is_value: bool) {
+    /// Names a write at its bar. A small picture of a single request goes without.
+    fn name_write(&mut self, request: &Followed) {
+        let trace = self.lane.trace;
+        let is_needed = trace.operation(request.op).kind.is_write()
+            && (trace.operations.len() > 1 || !self.layout.sizes.is_small);
+        if let Some([left, top, _, foot]) = self.wait_area(request.op).filter(|_| is_needed) {
+            let name = request_name(trace, request.op);
+            let value = name.split_once('=').map_or(&name[..], |(_, value)| value);
+            self.label(
+                (left, f64::midpoint(top, foot)),
+                Side::Near,
+                (request.paint.edge(), Rank::Event),
+                &[&name, value],
+            );
+        }
+    }
+
+    /// Writes into a ribbon, at the first place that nothing crosses. Returns false if there is none.
+    fn inscribe(&mut self, words: &str, (from, to): (f64, f64), y: f64, is_value: bool) -> bool {
         const STEP: f64 = 10.0;
         let width = width_of(words, SMALL, is_value) + 4.0;
         let first = if is_value { from + width / 2.0 } else { f64::midpoint(from, to) };
@@ -90,11 +109,12 @@ impl Canvas<'_> {
                 && !self.space.has_strong_line(area)
         };
         let Some(centre) = centres.into_iter().find(|centre| is_free(&around(*centre, (width, LINE)))) else {
-            return;
+            return false;
         };
         self.space.take(around(centre, (width, LINE)));
         let drawn = text(centre, words, SMALL, if is_value { Paint::OnValue } else { Paint::Soft });
         self.add(Layer::Words, if is_value { bold(drawn) } else { drawn });
+        true
     }
 
     pub(super) fn windows(&mut self) {

@@ -133,12 +133,13 @@ impl Canvas<'_> {
             self.space.add_line((left, y), (right, y), Hides::Faint);
             let request = lane.trace.operation(op);
             if lane.trace.operations.len() <= MOST_NAMED && self.band.has_row(request.client) {
-                let is_found =
-                    request.kind == OpKind::Get && request.outcome == Outcome::Ok && self.is_answered(op);
-                let name = if is_found {
-                    format!("reads {}", answer(lane, op).0)
-                } else {
-                    words::request_name(lane.trace, op)
+                let is_done = request.outcome == Outcome::Ok && self.is_answered(op);
+                let name = match request.kind {
+                    OpKind::Get if is_done => format!("reads {}", answer(lane, op).0),
+                    OpKind::Insert if is_done => {
+                        format!("{}: {}", words::request_name(lane.trace, op), answer(lane, op).0)
+                    }
+                    _ => words::request_name(lane.trace, op),
                 };
                 self.label(
                     (left, f64::midpoint(top, foot)),
