@@ -39,7 +39,7 @@ test("run says what happened and why, and its exit code follows the expectations
 test("render draws the view that the scenario shows", () => {
   assert.equal(quorate(["render", "s=crash-modes", "-o", "crash.svg"]).status, 0);
   const svg = readFileSync(join(cwd, "crash.svg"), "utf8");
-  assert.match(svg, /^<svg.*x=3 is lost/s);
+  assert.match(svg, /^<svg.*>“ok”, but lost</s);
   assert.equal(quorate(["render", "-"], "s=crash-modes\n").stdout.trim(), svg.trim());
   assert.doesNotMatch(svg, /@keyframes/);
   assert.match(quorate(["render", "s=crash-modes", "--animate"]).stdout, /@keyframes/);

@@ -13,7 +13,7 @@ test("the address of a cause or a cure is a run without the loss", () => {
   assert.match(headline, /lost an acknowledged write/);
   assert.equal(facts[0], "x=3 is lost.");
   assert.match(causes[0].sentence, /^n1 crashes at 35\sms, so x=3 is lost/);
-  assert.match(whatIfs[0].sentence, /^Wait .* writes take/);
+  assert.match(whatIfs[0].sentence, /^Say “ok” once a follower .* writes take/);
   assert.equal(run(address).lost.length, 1);
   for (const proof of [...causes, ...whatIfs]) {
     assert.deepEqual(parse(proof.address).errors, []);

@@ -46,7 +46,7 @@ test("a run with several leaders reports the lost write", () => {
   assert.equal(events.findLast(({ kind }) => kind === "merged").value, "Bar");
   assert.deepEqual(run("s=two-leaders&conflict=siblings").lost, []);
   assert.match(mermaid("s=two-leaders"), /^sequenceDiagram/);
-  assert.match(render("s=two-leaders"), />lost</);
-  assert.doesNotMatch(render("s=two-leaders", { at: 50 }), />lost</);
+  assert.match(render("s=two-leaders"), />Foo is overwritten</);
+  assert.doesNotMatch(render("s=two-leaders", { at: 50 }), />Foo is overwritten</);
   assert.match(render("s=milk"), /The milk stayed out/);
 });

@@ -110,7 +110,7 @@ test("a sequence can be drawn at any instant, and as Mermaid", () => {
   assert.match(early, /^<svg/);
   assert.equal(early, drawn({ at: 20 }));
   assert.notEqual(early, drawn({}));
-  assert.ok(!early.includes("n2 leads") && drawn({}).includes("n2 leads"));
+  assert.ok(!early.includes("leads without it") && drawn({}).includes("leads without it"));
   assert.ok(drawn({ upkeep: true }).includes("monitor"));
   assert.equal(thrown(() => drawn({ at: "soon" })).field, "at");
   const text = mermaid("v=1&s=crash-modes");

@@ -64,6 +64,13 @@ pub fn clock(lanes: &[Lane<'_>], layout: &DiagramLayout, at_ns: u64) -> Element 
         .zip(&layout.axis.folds)
         .map(|(number, fold)| fold_mark(lanes, layout, (number, fold), &mut space))
         .collect();
+    let warning = (!layout.axis.is_even()).then(|| {
+        const WORDS: &str = "not to scale";
+        let width = width_of(WORDS, SMALL, false) + 6.0;
+        let centres = [0.0, 0.25, 0.5, 0.75, 1.0].map(|share| (layout.left + share * layout.axis.length, y));
+        let (area, _) = space.claim(&centres, (width, TAB), Hides::Nothing)?;
+        Some(text(middle(area), WORDS, SMALL, Paint::Soft).with("font-style", "italic"))
+    });
     let number = |tick_ns: u64| {
         let words = if tick_ns == 0 { "0".into() } else { in_unit(unit.number(tick_ns, 3)) };
         let area: Area = claim(&mut space, layout.x(tick_ns), width_of(&words, SMALL, false))?;
@@ -74,7 +81,7 @@ pub fn clock(lanes: &[Lane<'_>], layout: &DiagramLayout, at_ns: u64) -> Element 
     let numbers = Element::group().children(layout.axis.gridlines().into_iter().filter_map(number));
     let reach = Element::rect((layout.left - 4.0, layout.foot), (layout.axis.length + 8.0, NUMBERS))
         .with("fill", "transparent");
-    let axis = Element::group().child(reach).child(numbers).children(tab);
+    let axis = Element::group().child(reach).child(numbers).children(warning.flatten()).children(tab);
     let can_add = layout.is_editable() && layout.budget().is_none() && lanes.len() == 1;
     let plus = can_add.then(|| {
         marks::plus((layout.discs() - 4.0, y + 2.0)).pressable(

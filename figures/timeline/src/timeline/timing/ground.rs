@@ -91,8 +91,11 @@ fn head(lane: &Lane<'_>, layout: &DiagramLayout, row: &Row, moment: &Moment) -> 
         Actor::Monitor => Element::group().children(monitor(centre, radius * 1.15)),
         Actor::Node(_) => {
             let is = |role| !is_pile && state.role == role;
+            let crashes_at_start =
+                lane.spans.off.at(first, moment.at_ns()).is_some_and(|off| off.from_ns == moment.at_ns());
             let has_crown = is(Role::Leader) && !lane.trace.has_pipeline;
-            Server { value: None, is_leader: has_crown, is_down: is(Role::Down) }.draw(centre, radius)
+            Server { value: None, is_leader: has_crown, is_down: is(Role::Down) && !crashes_at_start }
+                .draw(centre, radius)
         }
     };
     let lines = row.lines(NAME_SHARE * layout.size.0);

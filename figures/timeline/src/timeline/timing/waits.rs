@@ -123,6 +123,8 @@ impl Canvas<'_> {
     fn other_waits(&mut self) {
         let (lane, layout) = (self.lane, self.layout);
         let mut bars = Path::default();
+        let has_several_clients =
+            lane.trace.operations.windows(2).any(|pair| pair[0].client != pair[1].client);
         for op in lane.spans.waits.within(layout.axis.from_ns, layout.now_ns).map(|span| span.value) {
             let is_followed = self.band.followed.iter().any(|request| request.op == op);
             let Some([left, top, right, foot]) = self.wait_area(op).filter(|_| !is_followed) else {
@@ -141,12 +143,21 @@ impl Canvas<'_> {
                     }
                     _ => words::request_name(lane.trace, op),
                 };
-                self.label(
-                    (left, f64::midpoint(top, foot)),
-                    Side::Above,
-                    (Paint::Soft, Rank::Quiet),
-                    &[&name],
-                );
+                // Between two rows, words could be about either, so a read says whose it is.
+                let reader = words::actor(lane.trace, request.client);
+                let (whole, short) = match name.split_once('=').filter(|_| request.kind == OpKind::Get) {
+                    Some((_, value)) if has_several_clients => {
+                        (format!("{reader} {name}"), format!("{reader}: {value}"))
+                    }
+                    Some((_, value)) => (name.clone(), format!("reads {value}")),
+                    None => (name.clone(), name),
+                };
+                let look = if lane.stale_reads.contains(&op) {
+                    (Paint::Bad, Rank::Event)
+                } else {
+                    (Paint::Soft, Rank::Quiet)
+                };
+                self.label((left, f64::midpoint(top, foot)), Side::Above, look, &[&whole, &short]);
             }
         }
         self.add(Layer::Faint, faded(line(bars, Paint::Edge, 3.0), 0.5).with(MARK, "other-waits"));
