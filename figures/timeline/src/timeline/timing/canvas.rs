@@ -111,7 +111,9 @@ impl<'a> Canvas<'a> {
             .into_iter()
             .chain(super::ground::site_areas(layout, band))
             .for_each(|area| space.take(area));
-        super::clock::pointer_area(layout).into_iter().for_each(|area| space.take(area));
+        if let Some(pointer) = super::clock::pointer_area(layout) {
+            space.take(pointer);
+        }
         for row in &band.rows {
             space.add_line((layout.left, row.y), (layout.right(), row.y), Hides::Faint);
         }
