@@ -81,7 +81,7 @@ fn the_ring_tells_owning_from_storing() {
 fn named_keys_are_marked_on_the_ring() {
     let [.., picture] = told("v=1&s=quarter&named=Alice_Bob&keyview=off");
     has_all(&picture, &["Alice", "Bob"]);
-    assert!(!picture.contains(">Ring<"), "the table of keys is drawn instead");
+    assert!(picture.contains("<title>Hash ring"), "the table of keys is drawn instead");
 }
 
 #[test]

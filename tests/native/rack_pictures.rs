@@ -1,4 +1,4 @@
-//! What releases have offered of the picture of racks: its names, its parts, and the numbers that readers see.
+//! The picture of racks keeps its released names, its parts, and the numbers that readers see.
 
 use quorate_figures::{
     catalog::{Drawing, Picture, render},

@@ -1,6 +1,6 @@
-//! The marks that diagrams share: roles, acknowledgements, crashes, restarts.
+//! The marks that diagrams share: roles, crashes, restarts.
 
-use crate::picture::{Element, Paint, Path, px};
+use crate::picture::{Element, Paint, Path};
 use quorate_model::trace::{Actor, StorageKind};
 
 type Point = (f64, f64);
@@ -43,21 +43,6 @@ pub fn coordinator((x, y): Point) -> Element {
     ))
 }
 
-/// Draws a network split as a brick wall. Hatching would look like the time in which data is at risk.
-pub fn wall((x, y): Point, (width, height): Point) -> Element {
-    const BRICK: f64 = 7.0;
-    let mut joints = Path::default();
-    for row in 0..libm::ceil(height / BRICK) as u32 {
-        let top = y + BRICK * f64::from(row);
-        joints = joints.to((x, top)).line((x + width, top));
-        if row % 2 == 0 {
-            joints = joints.to((x + width / 2.0, top)).line((x + width / 2.0, (top + BRICK).min(y + height)));
-        }
-    }
-    let bricks = Element::rect((x, y), (width, height.max(1.0))).with("fill", Paint::Bad);
-    Element::group().child(bricks).child(Element::path(joints.0, Paint::None).with("stroke", Paint::Paper))
-}
-
 /// Draws the role badge at the top of a lifeline, dashed if the actor is down. Leaderless nodes get no letter: they are all
 /// alike, and "R" for replica could be mistaken for the read quorum.
 pub fn role(actor: Actor, keeps: StorageKind, leads: bool, is_off: bool, (x, y): Point) -> Element {
@@ -81,32 +66,9 @@ pub fn role(actor: Actor, keeps: StorageKind, leads: bool, is_off: bool, (x, y):
     Element::group().child(shape).children(letter)
 }
 
-/// Shrinks a round, unlettered mark if it would touch its neighbours. `pitch` is the distance between lifelines in pixels.
-pub fn fitted(mark: Element, (x, y): Point, pitch: f64) -> Element {
-    const WIDTH: f64 = 27.0;
-    if pitch >= WIDTH {
-        return mark;
-    }
-    let scale = libm::round(100.0 * (pitch / WIDTH).max(0.4)) / 100.0;
-    let [scale, x, y] = [scale, x * (1.0 - scale), y * (1.0 - scale)].map(px);
-    mark.with("transform", format!("matrix({scale} 0 0 {scale} {x} {y})"))
-}
-
 fn house((x, y): Point) -> Element {
     let roof = Path::default().to((x, y - 12.5)).line((x + 13.0, y - 4.0)).line((x + 13.0, y + 11.0));
     Element::new("path").with("d", roof.line((x - 13.0, y + 11.0)).line((x - 13.0, y - 4.0)).close().0)
-}
-
-/// The mark for an acknowledged write. Appends its circle to `rings` and its check mark to `checks`.
-pub fn acknowledged(rings: Path, checks: Path, (x, y): Point) -> (Path, Path) {
-    let rings = circle(rings, (x, y), 7.5);
-    let checks = checks.to((x - 3.6, y + 0.3)).line((x - 1.0, y + 3.0)).line((x + 3.8, y - 2.6));
-    (rings, checks)
-}
-
-/// The mark for a refused request (⊖). Appends its circle to `rings` and its line to `bars`.
-pub fn refused(rings: Path, bars: Path, (x, y): Point) -> (Path, Path) {
-    (circle(rings, (x, y), 7.5), bars.to((x - 3.5, y)).line((x + 3.5, y)))
 }
 
 fn circle(path: Path, (x, y): Point, radius: f64) -> Path {
@@ -116,7 +78,7 @@ fn circle(path: Path, (x, y): Point, radius: f64) -> Path {
         .close()
 }
 
-pub fn ringed(rings: Path, inner: Path, paint: Paint) -> Element {
+fn ringed(rings: Path, inner: Path, paint: Paint) -> Element {
     Element::group()
         .child(Element::path(rings.0, Paint::Paper).with("stroke", paint).with("stroke-width", "1.6"))
         .child(
@@ -126,12 +88,6 @@ pub fn ringed(rings: Path, inner: Path, paint: Paint) -> Element {
                 .with("stroke-linecap", "round")
                 .with("stroke-linejoin", "round"),
         )
-}
-
-/// A check mark in a ring.
-pub fn check(at: Point) -> Element {
-    let (ring, check) = acknowledged(Path::default(), Path::default(), at);
-    ringed(ring, check, Paint::Ink)
 }
 
 /// The mark for a candidate: a triangle that is hollow for a real election, and dashed for a pre-vote.
@@ -222,11 +178,6 @@ pub fn cross((x, y): Point, paint: Paint) -> Element {
         .to((x + 5.0, y - 5.0))
         .line((x - 5.0, y + 5.0));
     Element::path(path.0, Paint::None).with("stroke", paint).with("stroke-width", "2.6")
-}
-
-/// Adds a box to the path.
-pub fn boxed(path: Path, (x, y): Point, (width, height): Point) -> Path {
-    path.to((x, y)).line((x + width, y)).line((x + width, y + height)).line((x, y + height)).close()
 }
 
 /// The head of an arrow that points away from `from`.

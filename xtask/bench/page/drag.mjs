@@ -7,9 +7,10 @@ const STEPS = [12, 24, 36, 48, 36, 24, 12, -12, -24], ROUNDS = 3;
 const PREPARE = `{
   const kinds = ["event", "arrowhead", "token", "copy"];
   const mark = kinds.map((kind) => document.querySelector(".stage svg [data-part^=" + kind + "]")).find(Boolean), picture = mark.closest("svg");
-  const box = mark.getBoundingClientRect(), across = picture.matches(".racks") ? 8 : 0;
+  const box = mark.getBoundingClientRect(), isTiming = picture.matches(".sequence");
+  const across = picture.matches(".racks") ? 8 : Number(isTiming), down = Number(!isTiming);
   window.send = async (type, by) => {
-    const place = { clientX: box.x + box.width / 2 + across * by, clientY: box.y + box.height / 2 + by };
+    const place = { clientX: box.x + box.width / 2 + across * by, clientY: box.y + box.height / 2 + down * by };
     const event = new PointerEvent(type, { bubbles: true, isPrimary: true, buttons: 1, ...place });
     (type === "pointerdown" ? mark : picture).dispatchEvent(event);
     do await painted(); while (document.querySelector(".working"));

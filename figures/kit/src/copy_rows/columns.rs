@@ -43,7 +43,7 @@ const FOLDS: [Fold; 7] = [
 #[derive(Clone, Debug)]
 pub(super) struct Column {
     pub(super) nodes: Vec<u32>,
-    /// What its disc must show: the size of a pile, or the number in a name such as "n12". Empty for other names.
+    /// The text in its disc: the size of a pile, or the number in a name such as "n12". Empty for other names.
     pub(super) number: String,
     /// The lines of a name that stands upright.
     pub(super) upright: Vec<String>,

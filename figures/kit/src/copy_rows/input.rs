@@ -122,7 +122,7 @@ pub struct Fate {
 /// A need of the whole cluster, such as a majority of Redis's masters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterNeed {
-    /// What its nodes are called.
+    /// The word for its nodes.
     pub noun: Noun,
     /// The words for the verdict: if the need is met, and if it isn't.
     pub verdicts: [&'static str; 2],

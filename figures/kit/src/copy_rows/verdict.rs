@@ -1,4 +1,4 @@
-//! What a group of rows says about itself: its outcome, its running copies as lamps, and its size.
+//! The label of a group of rows: its outcome, its running copies as lamps, and its size.
 
 use super::{ClusterNeed, Fate, Panel, Servers, Severity, Span, VERDICTS, label};
 use crate::{
@@ -25,7 +25,7 @@ const TITLE_LINE: f64 = 23.0;
 #[derive(Default)]
 pub(super) struct Badge {
     lines: Vec<String>,
-    /// How many lamps are on, and how many there are.
+    /// The number of lit lamps, and the total.
     lamps: [u32; 2],
     pub(super) size: (f64, f64),
 }

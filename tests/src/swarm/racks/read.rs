@@ -33,7 +33,7 @@ pub(super) struct Sign {
     pub(super) top: f64,
     pub(super) bounds: Bounds,
     pub(super) words: String,
-    /// How many lamps are on, and how many there are.
+    /// The number of lit lamps, and the total.
     pub(super) lamps: (u32, u32),
     pub(super) is_red: bool,
 }

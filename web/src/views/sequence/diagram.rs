@@ -58,7 +58,7 @@ pub(super) const TABS: f64 = 48.0;
 /// On a phone the page grows with the picture, which aims for this height.
 const PHONE: (f64, f64) = (520.0, 420.0);
 
-/// What the page or a widget wants of the diagram.
+/// The options that the page or a widget sets.
 #[derive(Clone, PartialEq)]
 pub(super) struct Wishes {
     /// The instant of the headline's event.

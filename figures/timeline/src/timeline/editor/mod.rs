@@ -78,7 +78,7 @@ impl Ruler {
         direction.is_vertical() != self.scale.is_horizontal()
     }
 
-    /// The entries of a menu that move a mark back and forth in time.
+    /// The menu entries that make an event earlier or later.
     pub const fn earlier_and_later(&self) -> [(&'static str, Direction); 2] {
         if self.scale.is_horizontal() {
             [("← Earlier", Direction::Left), ("→ Later", Direction::Right)]

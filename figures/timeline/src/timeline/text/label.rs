@@ -223,18 +223,8 @@ pub fn epoch(trace: &Trace, epoch: u64) -> String {
     format!("{} {}", if trace.has_pipeline { "stamp" } else { "epoch" }, counted(epoch))
 }
 
-pub fn only_on(trace: &Trace, node: ActorAt) -> String {
-    format!("only on {}", actor(trace, node))
-}
-
 pub fn is_lost(op: &str) -> String {
     format!("{op} is lost")
-}
-
-/// The label for an operation without a result: "no answer", or "unknown" after a timeout, because the write may still have taken
-/// effect.
-pub fn no_answer(op: &str, has_timed_out: bool) -> String {
-    format!("{op}: {}", if has_timed_out { "unknown" } else { "no answer" })
 }
 
 /// The client's request: "write x = 3".

@@ -90,7 +90,7 @@ const fn changes_data(what: EventKind) -> bool {
     )
 }
 
-/// Whether a write in a node's log is saved. `None` if the log lacks it. A snapshot names no writes, so `is_in_snapshot` decides.
+/// `Some(true)` if a write in a node's log is saved. `None` if the log lacks it. A snapshot names no writes, so `is_in_snapshot` decides.
 fn in_log(
     lane: &Lane<'_>,
     state: &ActorState,

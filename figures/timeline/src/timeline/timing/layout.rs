@@ -79,7 +79,7 @@ pub(super) struct Band {
     pub(super) verdict: Option<Area>,
 }
 
-/// From this width on, titles are beside the rows.
+/// At this width or more, titles go beside the rows.
 const WIDE: f64 = 760.0;
 const NARROW: f64 = 520.0;
 pub(super) const TITLE_COLUMN: f64 = 176.0;

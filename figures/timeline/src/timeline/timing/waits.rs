@@ -164,7 +164,7 @@ impl Canvas<'_> {
     }
 }
 
-/// What a client learns of a request that has ended.
+/// The result of a finished request, as its client sees it.
 fn answer(lane: &Lane<'_>, op: OpAt) -> (String, Look) {
     let request = lane.trace.operation(op);
     match request.outcome {
