@@ -93,7 +93,7 @@ pub const VISITS: &[Visit] = &[
         2.0,
         2_255,
     ),
-    widget("ring widget", &[&["widget", "widget_ring"]], 4.0, 465),
+    widget("ring widget", &[&["widget", "widget_ring"]], 8.0, 465),
     widget("ring widget from a text", &[WIDGET, &["widget_ring", "notation"]], 0.5, 1_000),
     widget("timeline widget with chosen controls", &[WIDGET, &["widget_timeline", "prose"]], 0.5, 1_990),
     widget("timeline widget", &[WIDGET, &["widget_timeline"]], 6.0, 1_365),
