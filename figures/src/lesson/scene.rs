@@ -9,7 +9,7 @@ use crate::{
 use quorate_model::{
     results::Run,
     scenario::Scenario,
-    trace::{Actor, Event, EventKind},
+    trace::{Actor, Event, EventKind, OpKind, Operation, StorageKind},
     util::NodeId,
 };
 use std::collections::BTreeMap;
@@ -87,12 +87,24 @@ impl Scene {
 
     /// The number of reads that each server has answered by this time. If the run compares several rules, this uses the first.
     pub(super) fn answered_reads(&self, by_ns: u64) -> Vec<(NodeId, u32)> {
-        let of = |id: NodeId| {
-            self.events(by_ns)
+        let trace = self.results.get::<Playback>().and_then(|playback| playback.trace(0));
+        // Without a leader, no single replica serves a read: its coordinator answers.
+        let coordinated = trace.filter(|trace| trace.keeps == StorageKind::Versions);
+        let of = |id: NodeId| match coordinated {
+            Some(trace) => {
+                let is_answered = |read: &&Operation| {
+                    read.kind == OpKind::Get
+                        && read.done_ns().is_some_and(|done_ns| done_ns <= by_ns)
+                        && read.answered_by == trace.place(Actor::Node(id))
+                };
+                trace.operations.iter().filter(is_answered).count()
+            }
+            None => self
+                .events(by_ns)
                 .filter(|(of, event)| *of == id && matches!(event.what, EventKind::Served(_)))
-                .count() as u32
+                .count(),
         };
-        self.nodes().map(|id| (id, of(id))).collect()
+        self.nodes().map(|id| (id, of(id) as u32)).collect()
     }
 
     /// The first mode's server events up to a time, each with its server's id.

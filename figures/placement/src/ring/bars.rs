@@ -27,6 +27,9 @@ const TITLES: f64 = 48.0;
 /// The room at the end of the longest row, for the size of its change.
 const CHANGE_WIDTH: f64 = 46.0;
 const MILLION: u32 = 1_000_000;
+/// Bars that count all copies add up to more than 100%, so they have this title even on a phone.
+const COPIES_TITLE: &str = "Keys that each node stores";
+const COLUMN_TITLE_HEIGHT: f64 = 18.0;
 
 /// The nodes that get a bar. With more than `most`, only the chosen one, the largest and the smallest do.
 pub(super) fn rows(all: &[NodeOwnership], chosen: Option<NodeId>, most: usize) -> Vec<&NodeOwnership> {
@@ -179,8 +182,7 @@ impl Chart<'_> {
         let scale = (right - start - if note.is_empty() { 2.0 } else { CHANGE_WIDTH }) / self.full;
         let (size, quiet) =
             (if half < 13.0 { SMALL } else { 15.0 }, if right - left < 280.0 { SMALL } else { 15.0 });
-        let title =
-            if super::shows_copies(self.run) { "All copies, added up" } else { "All slices, added up" };
+        let title = if super::shows_copies(self.run) { COPIES_TITLE } else { "All slices, added up" };
         let line = |y: f64, words: &str| text_from((left + 4.0, y), words, quiet, Paint::Soft);
         let note = if text_width(&note, quiet, false) <= right - left {
             note
@@ -238,9 +240,13 @@ impl Chart<'_> {
         let pitch = ((right - left) / self.slots()).min(110.0);
         let (radius, half) = ((pitch / 2.0 - 4.0).min(16.0), (pitch / 2.0 - 4.0).min(29.0));
         let (floor, discs) = (bottom - 2.0 * radius - 12.0, bottom - radius - 5.0);
-        let scale = (floor - top - 22.0) / self.full;
+        let has_title = super::shows_copies(self.run);
+        let title_height = if has_title { COLUMN_TITLE_HEIGHT } else { 0.0 };
+        let scale = (floor - top - title_height - 22.0) / self.full;
         let mut x = f64::midpoint(left, right) - pitch * (self.slots() - 1.0) / 2.0;
-        let mut layer = Element::group();
+        let title_centre = (f64::midpoint(left, right), top + COLUMN_TITLE_HEIGHT / 2.0 + 2.0);
+        let mut layer = Element::group()
+            .children(has_title.then(|| shapes::text(title_centre, COPIES_TITLE, SMALL, Paint::Soft)));
         for bar in &self.bars {
             let span = |from: f64, to: f64| [x - half, floor - to * scale, x + half, floor - from * scale];
             let slot = [x - pitch / 2.0, top, x + pitch / 2.0, bottom];

@@ -8,10 +8,13 @@ use super::{
 use crate::text::{counted, degrees, list, name, several, share};
 use quorate_model::{
     results::Run,
-    scenario::PlacementKind,
+    scenario::{Keys, PlacementKind},
     util::{NodeId, Share},
     workload::KeyCloud,
 };
+
+/// A count is called a sample if it is off by more than one part in this many.
+const SAMPLE_TOLERANCE: u64 = 20;
 
 /// The text in the middle of the ring: one large number with a few lines below it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,7 +39,14 @@ pub(super) fn about_change(run: &Run, keys: Option<&KeyCloud>) -> Centre {
     }
     let keys = keys.filter(|keys| !keys.is_empty() && !run.changed_hash());
     let (number, whole) = match keys.and_then(|keys| Some((run.keys_moved(keys)?, keys.len()))) {
-        Some((moved, all)) => (counted(moved.into()), format!("of {}", several(all, "key", "keys"))),
+        Some((moved, all)) => {
+            // The headline has the exact share, from which a sample can be far off.
+            let expected = run.movement().share.scaled(all);
+            let is_own = matches!(run.scenario().keys(), Keys::Attached(_));
+            let is_off = !is_own && expected.abs_diff(moved.into()) * SAMPLE_TOLERANCE > expected;
+            let [one, many] = if is_off { ["sample key", "sample keys"] } else { ["key", "keys"] };
+            (counted(moved.into()), format!("of {}", several(all, one, many)))
+        }
         None => (share(run.movement().share), share_of(run).into()),
     };
     let verb = moved_verb(run);

@@ -592,8 +592,9 @@ fn offline(racks: &Racks) -> Option<String> {
     if count < stopped(racks) {
         let are = if count == 1 { "is" } else { "are" };
         return Some(format!(
-            "{} of them {are} offline, with {share} of the data. It is still on disk.",
-            counted(count.into())
+            "{} of the {} {are} offline, with {share} of the data. It is still on disk.",
+            counted(count.into()),
+            counted(stopped(racks).into())
         ));
     }
     Some(format!("{share} of the data is offline: all its copies are down, but still on disk."))

@@ -34,6 +34,8 @@ pub(super) enum End {
     Open,
 }
 
+/// Half the width of the cross that ends a lost message.
+const CROSS: f64 = 3.5;
 /// A lost message gets this far, unless a split stops it elsewhere.
 const HALFWAY: f64 = 0.5;
 /// The gap between a lost message and the split that stops it.
@@ -118,7 +120,6 @@ pub(super) struct Sheaf {
 
 impl Sheaf {
     pub(super) fn add(self, arrow: &Arrow, head: f64) -> Sheaf {
-        const CROSS: f64 = 3.5;
         let Sheaf { lines, mut heads, mut crosses } = self;
         let (x, y) = arrow.to;
         match arrow.end {
@@ -195,7 +196,9 @@ impl Canvas<'_> {
             let corners = [arrow.from, arrow.at(0.33), arrow.at(0.67), arrow.to];
             let corners: &[Point] = if arrow.bend.is_some() { &corners } else { &[arrow.from, arrow.to] };
             corners.windows(2).for_each(|pair| self.space.add_line(pair[0], pair[1], weight));
-            if arrow.end != End::Open {
+            if arrow.end == End::Cross {
+                self.take_around(arrow.to, CROSS);
+            } else if arrow.end == End::Head {
                 let (x, y) = arrow.to;
                 for side in [-4.0, 4.0] {
                     self.space.add_line((x - 5.0, y - side), (x + 5.0, y + side), weight);
@@ -249,6 +252,8 @@ impl Canvas<'_> {
                 (Kind::Carries(paint), Topic::Entries | Topic::Write | Topic::Exchange) if is_first => {
                     ("copy".into(), paint.edge(), Rank::Name)
                 }
+                // Without its name, a read repair would look like a second write.
+                (Kind::Carries(paint), Topic::Repair) if is_first => (label(), paint.edge(), Rank::Event),
                 (_, Topic::Repair | Topic::Handoff | Topic::Snapshot | Topic::Stream | Topic::Tree)
                     if is_first =>
                 {
