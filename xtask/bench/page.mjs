@@ -12,7 +12,7 @@ import { Files, serve } from "./page/server.mjs";
 import { loopMs, tasks } from "./page/tasks.mjs";
 import { Visit } from "./page/visit.mjs";
 import { waits } from "./page/waits.mjs";
-import { EDITS, EXAMPLE, mermaidUpdate, widgetUpdate } from "./page/widget.mjs";
+import { EDITS, EXAMPLE, REDRAWS, mermaidUpdate, widgetUpdate } from "./page/widget.mjs";
 
 const DRAGGED = ["quarter", "crash-modes", "read-flips", "slowest-of-three", "cassandra-racks", "kafka-racks"];
 /** Three servers with a monitor, and five with logs and elections. */
@@ -83,11 +83,14 @@ async function reportDrawing() {
     const loops = await inNewPage((page) => stageFrame(page, site, example));
     row(`${example}: frame of the stage`, `${loops.toFixed(2)} loops`, verdict(loops, steps.get("crash-modes") / 2, "loops"));
   }
-  const diagrams = EDITS.map((edit) => quorate.mermaid(`${EXAMPLE}&${edit}`, { picture: "story" })), ratios = [];
+  const diagrams = EDITS.map((edit) => quorate.mermaid(`${EXAMPLE}&${edit}`, { picture: "story" })), ratios = [], shares = [];
   for (let round = 0; round < 3; round += 1) {
-    ratios.push(await inNewPage((page) => mermaidUpdate(page, site, diagrams)) / await inNewPage((page) => widgetUpdate(page, site)));
+    const updateMs = await inNewPage((page) => widgetUpdate(page, site, EDITS));
+    ratios.push(await inNewPage((page) => mermaidUpdate(page, site, diagrams)) / updateMs);
+    shares.push(await inNewPage((page) => widgetUpdate(page, site, REDRAWS)) / updateMs);
   }
   row("update of a widget, against Mermaid", `${median(ratios).toFixed(2)}×`, median(ratios) < 1 ? "**we are slower**" : "");
+  row("share of drawing in that update", `${(100 * median(shares)).toFixed(0)}%`, "");
   site.close();
 }
 

@@ -37,10 +37,11 @@ async function* dragged(visit) {
   const { page } = visit;
   // Nothing is dragged on the stage.
   if (await page.locator(".on-stage").count()) await page.click("[name=picture]").then(() => page.click("[name=story]")).then(() => visit.until(CALM));
-  await page.evaluate(`window.send = (type, down) => {
+  await page.evaluate(`window.send = (type, by) => {
     const mark = [...document.querySelectorAll(".stage svg :is([data-part^=event], [data-part^=arrowhead])")].findLast((it) => it.getClientRects().length);
     if (type === "pointerdown") window.from = mark.getBoundingClientRect();
-    const place = { clientX: from.x + from.width / 2, clientY: from.y + from.height / 2 + down };
+    const isTiming = mark.closest("svg").matches(".sequence");
+    const place = { clientX: from.x + from.width / 2 + (isTiming ? by : 0), clientY: from.y + from.height / 2 + (isTiming ? 0 : by) };
     (type === "pointerdown" ? mark : mark.closest("svg")).dispatchEvent(new PointerEvent(type, { bubbles: true, isPrimary: true, buttons: 1, pointerId: -1, ...place }));
   }; window.hasChanged = () => window.drawn !== (window.drawn = document.querySelector("#app").textContent); 0`);
   for (const call of ["'pointerdown', 0", "'pointermove', -20", "'pointermove', -45"]) await page.evaluate(`send(${call})`).then(() => frame(visit));

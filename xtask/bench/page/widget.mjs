@@ -23,17 +23,22 @@ async function timeOf(page, updates) {
   return median(times.slice(5));
 }
 
+/** These move the clock near the end of the run. The widget draws again, and keeps its simulation. */
+export const REDRAWS = Array.from({ length: 20 }, (_, at) => `at=${66_000 + 100 * at}us`);
+
 /**
  * @param {Page} page
  * @param {Site} site
+ * @param {string[]} edits
  */
-export async function widgetUpdate(page, site) {
+export async function widgetUpdate(page, site, edits) {
   site.add("/post.html", `<!doctype html><meta charset="utf-8"><quorate-sim scenario="${EXAMPLE}" style="max-width: 700px"></quorate-sim>
     <script type="module" src="embed.js"></script>`);
   await page.goto(`${site.url}/post.html`);
   await until(page, "!!document.querySelector('quorate-sim').shadowRoot?.querySelector('slot[hidden]')");
-  const time = await timeOf(page, EDITS.map((edit) => `document.querySelector("quorate-sim").change("${edit}")`));
-  await until(page, "document.querySelector('quorate-sim').scenario.includes('34900us')");
+  const time = await timeOf(page, edits.map((edit) => `document.querySelector("quorate-sim").change("${edit}")`));
+  const lastTime = /\d+us/.exec(edits[edits.length - 1])?.[0];
+  await until(page, `document.querySelector('quorate-sim').scenario.includes('${lastTime}')`);
   return time;
 }
 
