@@ -32,6 +32,7 @@
 //! - [`challenge`]: scenarios with a goal, in words, and what they let a player edit.
 //! - [`story`]: the one fact of a replicated run that matters, and the steps that lead to it.
 //! - [`plot`]: the story of a reader's own traffic, move or payment.
+//! - [`ask`]: the answers to "What can go wrong?".
 //! - [`stage`]: the same run, played in space, with servers that readers can press.
 //! - [`board`]: a picture whose marks have their own menus.
 //! - [`embedding`]: code to show a figure in another page.
@@ -49,6 +50,8 @@ pub mod illustration;
 pub mod lesson;
 
 #[doc(inline)]
+pub use quorate_ask_figure as ask;
+#[doc(inline)]
 pub use quorate_boards::{clocks, commit, groups, hot_spots, merging, moving, plot, queries, ranges};
 #[doc(inline)]
 pub use quorate_kit::{
@@ -57,7 +60,6 @@ pub use quorate_kit::{
 };
 #[doc(inline)]
 pub use quorate_placement_views::{keys, merkle, quorums, racks, ring, stale_reads, unit_menu};
-#[doc(inline)]
 pub use quorate_stage as stage;
 #[doc(inline)]
 pub use quorate_story_figure as story;

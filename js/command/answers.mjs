@@ -1,6 +1,7 @@
 // Loads the module, and has the commands that answer in words: run, check and cluster.
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { askEach, neverLines } from "./ask.mjs";
 import { accepted, read, refusal, scenariosIn } from "./input.mjs";
 import { EXIT, Refusal, SITE, exitFor, worst } from "./result.mjs";
 import { remark } from "./scenarios.mjs";
@@ -10,12 +11,12 @@ import { remark } from "./scenarios.mjs";
 /** @typedef {Statement & { at: string, isFact: boolean }} Step */
 /** @typedef {Statement & { met: boolean | null }} Expectation */
 /** @typedef {import("./scenarios.mjs").Scenario} Scenario */
-/** The part of the module that the commands use. Its own types only exist after a build. @typedef {import("./scenarios.mjs").Reader & Answers} Module */
+/** The part of the module that the commands use. Its own types only exist after a build. @typedef {import("./scenarios.mjs").Reader & import("./ask.mjs").Asker & Answers} Module */
 /**
  * @typedef {object} Answers
  * @property {(address: string, options?: { animate?: boolean, picture?: string, width?: number, theme?: string }) => { svg: string, headline: string, width: number, height: number, moves: boolean, expectations?: Expectation[] }} illustrate
  * @property {(address: string, options: { picture: string }) => string} mermaid
- * @property {(address: string) => { headline: string, second: string, more: string, obstacle?: string, noCure?: string, system?: Statement, setups: { title: string, results: string[], system?: Statement }[], story: Step[], changes: Statement[], causes: Statement[], whatIfs: Statement[], expectations: Expectation[] }} explain
+ * @property {(address: string) => { headline: string, second: string, more: string, obstacle?: string, noCure?: string, risk?: Statement, system?: Statement, setups: { title: string, results: string[], system?: Statement }[], story: Step[], changes: Statement[], causes: Statement[], whatIfs: Statement[], expectations: Expectation[] }} explain
  * @property {(text: string, options: object) => Judgement} judgeCluster
  * @property {(history: { text: string, guarantee?: string, initial?: string }) => Statement & { ok: boolean | null, report: Report }} check
  */
@@ -90,7 +91,9 @@ function runOne(quorate, reading, source) {
   /** @type {string[]} */
   const afterwards = [];
   const scenario = accepted(reading, source, (line) => afterwards.push(line)), answer = quorate.explain(scenario.address);
-  const { headline, second, more, obstacle, setups, story, causes, changes, whatIfs, noCure, expectations } = answer;
+  const { headline, second, more, obstacle, setups, story, causes, changes, whatIfs, noCure, risk, expectations } = answer;
+  const asked = /[#&]never=/.test(scenario.address) ? askEach(quorate, scenario.address, { symptoms: [] }) : [];
+  const nevers = asked.flatMap((setup) => setup.expectations);
   if (obstacle !== undefined) {
     for (const warning of afterwards) console.error(warning);
     throw refusal(source, [remark(reading.line ?? 1, `${headline}. ${obstacle}`)]);
@@ -105,9 +108,11 @@ function runOne(quorate, reading, source) {
     ...section("Why", sentences([...causes, ...changes])),
     ...section("Also", more ? [more] : []),
     ...section("What if", noCure ? [noCure] : sentences(whatIfs)),
-    ...section("Expectations", sentences(expectations)),
+    ...section("Luck", risk ? [`${risk.sentence} See: quorate ask`] : []),
+    ...section("Expectations", [...sentences(expectations), ...neverLines(asked)]),
   ];
-  return { lines, afterwards, json: { ...scenario, reworded, ...answer }, exit: exitFor(expectations.map(({ met }) => met)) };
+  const json = { ...scenario, reworded, ...answer, ...nevers.length ? { nevers } : {} };
+  return { lines, afterwards, json, exit: exitFor([...expectations, ...nevers].map(({ met }) => met)) };
 }
 
 const MAX_PROBLEMS = 5;

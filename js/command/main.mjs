@@ -2,7 +2,8 @@
 // The command `quorate`. It reads the arguments, calls one of the commands, and prints its result.
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { check, cluster, run } from "./answers.mjs";
+import { check, cluster, load, run } from "./answers.mjs";
+import { ask } from "./ask.mjs";
 import { copy } from "./copy.mjs";
 import { judge } from "./judge.mjs";
 import { print } from "./output.mjs";
@@ -25,6 +26,10 @@ const HELP = `Usage: quorate [COMMAND]
       --animate                  Play the run in a loop. Only for SVG.
   run SCENARIO                   Say what happened and why, and check its "expect" lines.
                                  In Markdown, do that for every quorate block.
+  ask FILE                       Say what can go wrong with a setup, and check its lines
+                                 "expect never". FILE is a scenario or a configuration.
+      --never SYMPTOM            One more such line: --never "a lost write with one crash".
+      --cures                    Also look for the settings that prevent each symptom.
   check FILE                     Judge a history: Jepsen's EDN, JSON or log, or CSV.
       --guarantee NAME           Only this one counts, such as sequential or read-committed.
       --initial VALUE            Registers start with VALUE, or empty with --initial none.
@@ -56,6 +61,8 @@ const OPTIONS = /** @type {const} */ ({
   width: { type: "string" },
   theme: { type: "string" },
   output: { type: "string", short: "o" },
+  never: { type: "string", multiple: true },
+  cures: { type: "boolean" },
   guarantee: { type: "string" },
   initial: { type: "string" },
   off: { type: "string", multiple: true },
@@ -83,6 +90,7 @@ const COMMANDS = {
   copy: { operand: "FOLDER", options: ["site"], call: ([folder], options) => copy(folder, options.site ?? false) },
   render: { operand: "SCENARIO", takesSeveral: true, options: ["animate", "picture", "format", "width", "theme", "output"], call: render },
   run: { operand: "SCENARIO", options: [], call: ([source]) => run(source) },
+  ask: { operand: "FILE", options: ["never", "cures"], call: async ([source], options) => ask(await load(), source, options) },
   check: { operand: "FILE", options: ["guarantee", "initial"], call: ([file], { guarantee, initial }) => check(file, { guarantee, initial }) },
   judge: { operand: "CHALLENGE", takesSeveral: true, options: [], call: judge },
   cluster: { operand: "FILE", fallback: "-", options: ["off", "level", "min-in-sync", "racks"], call: ([file], options) => cluster(file, options) },

@@ -51,6 +51,10 @@ pub struct Explanation {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     no_cure: Option<String>,
+    /// Only if a replicated run passed, although its setup can go wrong with no more failures. The address has that story.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    risk: Option<Proven>,
     /// The table below the headline. Empty unless several setups of a replicated run are compared.
     setups: Vec<SetupResult>,
     /// The steps that lead to the one fact that matters, in order. Empty unless the view shows a replicated run, or the text’s own
@@ -211,6 +215,10 @@ impl Explanation {
             system: SystemEvidence::weakest(&headline.footings),
             changes: found.changes.iter().map(|it| proven(it.sentence.to_string(), &it.proof)).collect(),
             no_cure: (!found.no_cure.is_empty()).then(|| found.no_cure.to_string()),
+            risk: found
+                .risk
+                .as_ref()
+                .map(|risk| proven(format!("{}. {}", risk.choice.label, risk.result), &risk.proof)),
             headline: headline.title.into(),
             second: headline.second.into(),
             more: headline.more.into(),

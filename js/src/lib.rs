@@ -2,6 +2,7 @@
 //! all others. It is compiled to a separate WebAssembly binary.
 
 pub mod address;
+pub mod ask;
 pub mod breakers;
 mod call;
 pub mod check;

@@ -6,11 +6,12 @@ use pulldown_cmark_escape::{FmtWriter, escape_html};
 use crate::{Outcome, Page, sources};
 
 /// The links in the header. A link is left out if its page doesn't exist.
-const HEADER: [(&str, &str); 5] = [
+const HEADER: [(&str, &str); 6] = [
     ("learn/", "Learn"),
     ("challenges/", "Challenges"),
     ("examples/", "Examples"),
     (PLAYGROUND, "Playground"),
+    ("systems/", "What can go wrong?"),
     ("tools/", "Tools"),
 ];
 const FOOTER: [(&str, &str); 7] = [
@@ -23,7 +24,7 @@ const FOOTER: [(&str, &str); 7] = [
     ("security/", "Security"),
 ];
 /// Pages that belong to the header's tools section.
-const TOOLS: [&str; 7] = ["break/", "cluster/", "history/", "keys/", "systems/", "report/", "choose/"];
+const TOOLS: [&str; 6] = ["break/", "cluster/", "history/", "keys/", "report/", "choose/"];
 /// The playground's path. This crate links to that page but doesn't generate it.
 const PLAYGROUND: &str = "play/";
 

@@ -1,15 +1,15 @@
-//! The real systems page: a tool that runs incidents on these systems, and a list of everything the tool covers.
+//! The page "What can go wrong?": its tool, and a list of all real systems with their settings and incidents.
 
 use minijinja::{Value, context};
 use quorate_figures::picture::{Element, to_html};
 use quorate_figures::text::in_words_of;
-use quorate_figures::tool::tags::prose;
+use quorate_figures::tool::{Tool, tags::prose};
 use quorate_model::real_systems::{
     CASSANDRA_IN_TWO_DCS, ELECTED, Incident, MULTI_LEADER, Source, System, SystemConfig, SystemSetting,
     Values, all,
 };
-use quorate_model::{scenario::default_behaviour, util::Named};
-use quorate_tool_systems::systems;
+use quorate_tool_systems::asking;
+pub(crate) use quorate_tool_systems::systems::link;
 
 use crate::frame::Templates;
 use crate::tools::ToolPage;
@@ -17,14 +17,16 @@ use crate::{Outcome, Page};
 
 const PAGE: ToolPage = ToolPage {
     name: "systems",
-    title: "Real systems",
-    description: "Pick PostgreSQL, MySQL, Kafka or another database, and see whether it would lose writes if the primary crashed.",
+    title: "What can go wrong with my settings?",
+    description: "Pick PostgreSQL, Kafka or another database, or paste its configuration. See what can go wrong, with how few failures, and which setting prevents it.",
     posters: ["leader-and-followers", "synchronous-or-asynchronous", "quorums", "split-brain"],
-    files: &["tool.css", "systems.css"],
+    files: &["tool.css", "systems.css", "ask.css"],
 };
 
 pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
-    let mut page = PAGE.showing(&systems::Page::default(), templates)?;
+    let mut first = asking::Page::default();
+    first.finish();
+    let mut page = PAGE.showing(&first, templates)?;
     let systems: Vec<Value> = all().map(reference).collect();
     let list = context! { systems, first_elected => ELECTED[0].id, first_with_leaders => MULTI_LEADER[0].id, cassandra => CASSANDRA_IN_TWO_DCS };
     page.html += &templates.fill("systems.html", list)?;
@@ -60,14 +62,6 @@ fn reference(system: &'static System) -> Value {
         simulated => text(system.manual().simulated),
         left_out => text(&system.left_out()),
         sources => system.manual().sources.iter().map(source).collect::<Vec<_>>(),
-    }
-}
-
-/// The link that opens an incident. It opens on this page, or in the playground if the system has elected or several leaders.
-pub(crate) fn link(system: &'static System, incident: &Incident) -> String {
-    match system.example() {
-        Some(_) => format!("../play/#{}", incident.address(system)),
-        None => format!("#sys={}&what={}&model={}", system.id, incident.id, default_behaviour(true).id()),
     }
 }
 

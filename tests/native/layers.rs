@@ -11,7 +11,7 @@ const BROWSER: [&str; 7] =
     ["wasm-bindgen", "js-sys", "web-sys", "yew", "gloo-events", "gloo-timers", "getrandom"];
 
 /// Each crate's folder, and our crates that it uses, without their prefix `quorate-`. None of these may know a browser.
-const LAYERS: [(&str, &str); 27] = [
+const LAYERS: [(&str, &str); 29] = [
     ("core/placement", ""),
     ("core/history", "placement"),
     ("core/protocols", "placement history"),
@@ -21,7 +21,8 @@ const LAYERS: [(&str, &str); 27] = [
     ("core/keys", "placement"),
     ("core/recorded", "placement history"),
     ("core/cluster", "placement model"),
-    ("core/causes", "model"),
+    ("core/ask", "model"),
+    ("core/causes", "model ask"),
     ("core/challenge", "model causes story"),
     ("core/forecast", "model"),
     ("core/notation", "model causes challenge"),
@@ -33,12 +34,13 @@ const LAYERS: [(&str, &str); 27] = [
     ("figures/boards", "model kit timeline story-figure"),
     ("figures/story", "model kit story"),
     ("figures/stage", "model kit story-figure"),
-    ("figures", "model kit placement-views timeline boards story-figure stage"),
+    ("figures/ask", "model ask kit story-figure stage"),
+    ("figures", "model kit placement-views timeline boards story-figure stage ask-figure"),
     ("tools/cluster", "model kit cluster"),
     ("tools/histories", "model kit recorded"),
     ("tools/keys", "model kit keys"),
     ("lab", "model notation cases"),
-    ("tools/systems", "model forecast kit story-figure timeline lab"),
+    ("tools/systems", "model forecast kit story-figure timeline lab ask-figure"),
 ];
 
 fn path(folder: &str) -> PathBuf {

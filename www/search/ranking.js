@@ -2,6 +2,7 @@
 import MiniSearch from "minisearch";
 import { JARGON, RELATED, SAME } from "./jargon.js";
 import { scenarioOf } from "./numbers.js";
+import { symptomOf } from "./symptoms.js";
 import { FAMILIES, familiesIn } from "./systems.js";
 import { pairsOf, split, termsOf } from "./words.js";
 
@@ -72,12 +73,12 @@ export class Finder {
   }
 
   /**
-   * Searches everything. A question that describes a cluster starts with its own scenario.
+   * Searches everything. A question that describes a cluster starts with its own scenario, and one about a symptom with its answer.
    * @param {string} question
    * @returns {Found}
    */
   find(question) {
-    const own = scenarioOf(question, this.systems), found = this.#ranked(question, () => true);
+    const own = scenarioOf(question, this.systems) ?? symptomOf(question, this.systems), found = this.#ranked(question, () => true);
     return own ? { entries: [own, ...found.entries], fits: true } : found;
   }
 

@@ -1,7 +1,7 @@
 //! The crates behind `quorate-core`. A Cargo profile applies to one package, so an option for all of core must name each of them.
 
 /// Each is `quorate-<name>` in `core/<name>`, and depends only on earlier ones.
-pub const NAMES: [&str; 14] = [
+pub const NAMES: [&str; 15] = [
     "placement",
     "history",
     "protocols",
@@ -11,6 +11,7 @@ pub const NAMES: [&str; 14] = [
     "keys",
     "recorded",
     "cluster",
+    "ask",
     "causes",
     "story",
     "challenge",

@@ -49,7 +49,7 @@ pub fn observe(
     let played = Rc::new(runner.replay_with(finder.engine).ok()?);
     let mut record = Record::new(&played.scenario, played.trace(), &played.judged.verdicts)?;
     add(&mut record, played.trace(), &(finder.found)(&played), &|| (finder.unled_ns)(&played));
-    let mut seen = record.finish(finder.cost);
+    let mut seen = record.finish(finder.engine, finder.cost);
     seen.trace = Rc::into_inner(played).map(Played::into_trace);
     Some(seen)
 }

@@ -95,8 +95,18 @@ pub fn explain_run<'a>(
             explanation.what_ifs.truncate(1);
             explanation.what_ifs.insert(0, words.correction(lane, &fact));
         }
+        // An example has a point of its own.
+        if has_story(view.pane) && explanation.what_ifs.is_empty() && !is_unedited_example(scenario) {
+            explanation.risk =
+                causes::risk(observer, scenario, pace).await.map(|risk| what_ifs::risk(scenario, risk));
+        }
         systems::amended(explanation, view, &results)
     })
+}
+
+fn is_unedited_example(scenario: &Scenario) -> bool {
+    let example = scenario.unedited();
+    !scenario.preset().is_blank() && scenario.modes() == example.modes() && scenario.now() == example.now()
 }
 
 pub const fn has_story(pane: Pane) -> bool {

@@ -2,6 +2,7 @@
 
 use super::{Words, facts::is_read};
 use crate::{
+    ask::{engine::Risk, words as ask_words},
     causes::{self, Nature, Proposal, Suspect},
     text::{Sentence, capital, instant, joined, lower, setting_value, several, span},
     timeline::{editor::modes, text::action},
@@ -14,6 +15,9 @@ fn other_cure(key: &str, value: &str) -> (String, &'static str) {
     let (title, price) = match key {
         "place" => ("Put the copies in different racks", "Data has to move once."),
         "rf" => (&*format!("Keep {value} copies"), "That takes more disks, and each write does more work."),
+        "nodes" => (&*format!("Run {value} nodes"), "That takes more servers."),
+        "wl" => (&*format!("Write at {}", value.to_uppercase().replace('-', "_")), ""),
+        "rl" => (&*format!("Read at {}", value.to_uppercase().replace('-', "_")), ""),
         "level" => ("Wait for one copy, at a risk", "A write can then be lost, or a read can miss it."),
         "standby" => ("Replicate the coordinator", "Every payment then waits for its replicas."),
         "old-table" => ("Let the old partition refuse late writes", "Those routers have to ask again."),
@@ -42,6 +46,13 @@ pub(super) fn own_settings(scenarios: [&Scenario; 2], lane: usize) -> String {
         })
     });
     joined(&changes.collect::<Vec<_>>())
+}
+
+/// The offer to see what a run has missed by luck.
+pub(super) fn risk(scenario: &Scenario, Risk { symptom, story }: Risk) -> WhatIf {
+    let result = format!("It takes {}.", ask_words::takes(&story.takes)).into();
+    let choice = Choice::new(ask_words::risk(symptom), scenario.edits_towards(&story.scenario));
+    WhatIf { choice, result, proof: story.scenario }
 }
 
 impl Words<'_> {
@@ -74,7 +85,7 @@ impl Words<'_> {
                     (title, measured_price(what_if))
                 } else {
                     let (title, price) = other_cure(key, value);
-                    (title, price.into())
+                    (title, if price.is_empty() { measured_price(what_if) } else { price.into() })
                 }
             }
         };
@@ -144,6 +155,9 @@ impl Words<'_> {
                 return edits;
             }
             Proposal::Cure(..) if what_if.nature != Nature::Plain => {
+                return self.scenario.edits_towards(&what_if.scenario);
+            }
+            Proposal::Cure(key::NODES | key::RF, _) if is_sequence => {
                 return self.scenario.edits_towards(&what_if.scenario);
             }
             Proposal::Cure(key, value) if is_sequence => Alternative::With((*key).into(), value.clone()),

@@ -1,1 +1,1 @@
-quorate_tools::program!(quorate_tool_systems::systems::Page::default());
+quorate_tools::program!(quorate_tool_systems::asking::Page::default());

@@ -1,5 +1,6 @@
-//! The pages that simulate a design: "Real systems", "Design review" and "Break a guarantee", and the forecast of a year.
+//! The pages that simulate a design: "What can go wrong?" with the incidents of real systems, "Design review" and "Break a guarantee", and the forecast of a year.
 
+pub mod asking;
 pub mod breaking;
 pub mod forecast;
 pub mod report;

@@ -22,11 +22,12 @@ use yew::prelude::*;
 
 const PENCIL: &str = "M3.5 16.5l1-4L13 4l3 3l-8.5 8.5zM11 6l3 3";
 const FLAG: &str = "M5 17V3.5h10l-2.5 3.5L15 10.5H5";
-const PAGES: [(&str, &str); 5] = [
+const PAGES: [(&str, &str); 6] = [
     ("../", "Home"),
     ("../learn/", "Learn"),
     ("../challenges/", "Challenges"),
     ("../examples/", "All examples"),
+    ("../systems/", "What can go wrong?"),
     ("../tools/", "Tools"),
 ];
 

@@ -23,6 +23,7 @@ use crate::{
 };
 use gloo_events::{EventListener, EventListenerOptions};
 use quorate_figures::{Shared, catalog};
+use quorate_model::scenario::Asking;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -106,6 +107,7 @@ pub(crate) fn Playground(
                 <div class="notes">
                     { problems(state.problems(), &dispatch) }
                     { notice(&state, &dispatch) }
+                    { question(&state) }
                     <MissingKeys state={state.clone()} dispatch={dispatch.clone()} />
                 </div>
                 { progress.unwrap_or_default() }
@@ -127,6 +129,15 @@ pub(crate) fn Playground(
 fn notice(state: &State, dispatch: &Dispatch) -> Html {
     let text = state.notice().map(|text| html! { <><p>{ text }</p>{ button("back", "", "Undo".into(), false, on_click(dispatch, Action::Undo)) }</> });
     html! { <div class="notice" role="status">{ for text }</div> }
+}
+
+/// The playground runs events. The search for them has a page of its own.
+fn question(state: &State) -> Html {
+    html! {
+        if state.scenario().asks() {
+            <p class="notice">{ "This text asks what can go wrong. " }<a href={format!("../systems/#{}", state.scenario().params())}>{ "See the answers" }</a></p>
+        }
+    }
 }
 
 /// Keyboard shortcuts for undo, redo, examples, sharing, and help. They don't apply while the user is typing in a field or

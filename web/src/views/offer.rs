@@ -1,4 +1,4 @@
-//! The one thing that the playground offers to do next: the best "What if", or else the view's first suggestion.
+//! The one thing that the playground offers to do next: the best "What if", the story that a lucky run has missed, or else the view's first suggestion.
 
 use super::{causes::Explained, story::Fitted};
 use crate::{
@@ -46,6 +46,9 @@ pub(super) fn Offer(OfferProps { view, state, results, dispatch, is_question, ro
             let result = Some(result.to_string())
                 .filter(|result| words_on_screen(result) + words_on_screen(&choice.label) <= spare);
             card(("what-if", "What if"), choice, result, dispatch)
+        }
+        Explained::Known(known) if let Some(risk) = &known.risk => {
+            card(("risk", "Show me"), &risk.choice, None, dispatch)
         }
         Explained::Known(_) | Explained::Absent => {
             let first = (view.suggestions)(results).into_iter().next();

@@ -29,7 +29,7 @@ pub(super) struct Inquiry<'a> {
     pub(super) observer: &'a Observer,
     pub(super) scenario: Rc<Scenario>,
     pub(super) question: Option<Question>,
-    pace: &'a Pace,
+    pub(super) pace: &'a Pace,
     spent: Cell<u64>,
     replays: RefCell<Vec<Replay>>,
 }

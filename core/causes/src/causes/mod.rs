@@ -21,6 +21,7 @@ mod observe;
 mod outdated;
 mod recovery;
 mod suspect;
+mod symptoms;
 mod verdict;
 mod what_if;
 mod why;
@@ -42,6 +43,7 @@ pub use observe::{
 };
 pub use outdated::hidden_harm;
 pub use suspect::{Suspect, SuspectKind};
+pub use symptoms::risk;
 pub use what_if::{Nature, Proposal, WhatIf, change as setting_edits};
 
 use alloc::{boxed::Box, vec::Vec};

@@ -38,6 +38,7 @@ pub(super) async fn find(
     let waits = cut_short(inquiry.observer, &here.scenario, here.lane).is_none();
     let kinds = [
         (if waits { waiting(&here.scenario, fact) } else { Vec::new() }, Nature::Recovery),
+        (more_copies(&here.scenario.only_mode(here.lane)), Nature::Plain),
         (repairs(&here.scenario, trace, fact), Nature::Recovery),
         (weaker_rules(&here.scenario.only_mode(here.lane), fact), Nature::Weakens),
     ];
@@ -82,6 +83,18 @@ fn waiting(scenario: &Scenario, fact: &Fact) -> Candidates {
             [("until", ns(experiment.until_ns() + more_ns))].into()
         }
         _ => Vec::new(),
+    }
+}
+
+/// A setup with fewer than three copies or nodes can't lose one and keep a majority. That lasts, and a restart doesn't.
+fn more_copies(alone: &Scenario) -> Candidates {
+    const ENOUGH: usize = 3;
+    let (cluster, three) = (alone.now(), || format!("{ENOUGH}"));
+    match () {
+        () if cluster.sites().len() > 1 || !alone.experiment().traits().is_simulated() => Vec::new(),
+        () if cluster.nodes().len() < ENOUGH => [(key::NODES, three())].into(),
+        () if (cluster.replicas() as usize) < ENOUGH => [(key::RF, three())].into(),
+        () => Vec::new(),
     }
 }
 

@@ -5,7 +5,7 @@ use super::{
     claim::instead,
     inquiry::{Inquiry, Replay, Unknown},
     observe::Plays,
-    recovery,
+    recovery, symptoms,
     why::worst,
 };
 use alloc::{boxed::Box, format, rc::Rc, string::String, vec::Vec};
@@ -110,6 +110,12 @@ pub(super) async fn find_more(inquiry: &Inquiry<'_>, findings: &Findings) -> Vec
     if fact.kind.is_harm() && here.seen.trace.is_some() {
         let pairs = pairs(inquiry, &here, fact).await;
         _ = Box::pin(cures(inquiry, &here, fact, pairs, &mut found)).await;
+        if found.is_empty()
+            && let Some(changes) = symptoms::last_resort(inquiry, &here, fact).await
+        {
+            inquiry.renew();
+            _ = Box::pin(cures(inquiry, &here, fact, [changes].into(), &mut found)).await;
+        }
         found.truncate(1);
     }
     if found.is_empty() {
@@ -307,6 +313,9 @@ async fn cures(
         }
         let edits = edits(&here.scenario, here.lane, changes);
         let Some(there) = search.helps(&edits).await? else { continue };
+        if alone.has_system() && !symptoms::survives(inquiry, [here, &there], fact).await {
+            continue;
+        }
         // Runs of real systems are long, and only one of their cures is offered.
         let (key, value) = changes[0].clone();
         own += usize::from(key == key::SET);
@@ -327,7 +336,11 @@ async fn cures(
         let is_new =
             found.iter().all(|other| !matches!(other.proposal, Proposal::Cure(known, _) if known == *key));
         let shifts = if fact.kind.is_harm() { shifts(&here.scenario, &faults) } else { Vec::new() };
-        if found.len() < MAX && is_new && (!has_messages || search.holds(&edits, shifts).await?.is_some()) {
+        let survives = async || alone.has_system() || symptoms::survives(inquiry, [here, &there], fact).await;
+        if found.len() < MAX
+            && is_new
+            && (!has_messages || search.holds(&edits, shifts).await?.is_some() && survives().await)
+        {
             let there = search.bench.run(typed(inquiry, here, Scenario::clone(&there.scenario))).await?;
             let there = there.filter(|run| search.bench.is_cured(run));
             found.extend(there.map(|there| report(inquiry, [here, &there], fact, (proposal, nature))));

@@ -24,7 +24,7 @@ mod verdict;
 
 pub use fates::{Fates, LossReason, Lost, fates, lost};
 pub use guarantees::{Evidence, REPEATED_ID, WeakerChecks, diverged_key, stale_reads};
-pub use merges::{Merge, Merges};
+pub use merges::{Merge, Merges, stale_merged_reads};
 pub use report::report;
 pub use untested::Untested;
 pub use verdict::{Finding, Guarantee, Judged, Verdict, Violation, all, of_history, one};

@@ -15,6 +15,7 @@ use crate::{
 use alloc::string::String;
 
 /// Simulates the setups of one family of protocols. [`Runner`] calls it.
+#[derive(Debug)]
 pub struct Engine {
     pub(super) play: fn(&Runner<'_>) -> Result<Played, String>,
     /// Only the trace, which is quicker: it has no names, no journal and no verdicts.

@@ -18,6 +18,7 @@
 //! ```
 
 mod answer;
+mod asking;
 mod cast;
 mod complete;
 mod events;
@@ -34,6 +35,7 @@ mod verbs;
 mod write;
 
 pub use answer::{answer, idle_event, idle_line, reason};
+pub use asking::{Ignored, Question, budget_name, never_line, read_never, symptom_name};
 pub use complete::{Completion, Completions, completions};
 pub use events::{EVENTS, Event};
 pub use expectation::{expect_line, expectation, expected_results};
@@ -50,7 +52,7 @@ use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
     results::Runner,
     scenario::{
-        Fields, Load, Method, Pane, Scenario, SchemeKind, default_behaviour, key,
+        Asking, Fields, Method, Pane, Scenario, SchemeKind, default_behaviour, key,
         preset::{self, Example},
     },
     trace::{Ended, Trace},
@@ -210,7 +212,7 @@ pub fn play(scenario: &Scenario) -> Option<Trace> {
 }
 
 fn has_events(scenario: &Scenario) -> bool {
-    !scenario.experiment().script_lines().is_empty() || scenario.experiment().load() != Load::None
+    scenario.is_played()
 }
 
 /// True if a setup with a cluster of its own needs a mode too, because something happens on that cluster.

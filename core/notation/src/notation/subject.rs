@@ -2,7 +2,7 @@
 
 use super::Fields;
 use alloc::vec::Vec;
-use quorate_model::scenario::{Expected, Load, Pane, Scenario, SchemeKind, Setting, Trouble, key};
+use quorate_model::scenario::{Asking, Expected, Load, Pane, Scenario, SchemeKind, Setting, Trouble, key};
 
 /// Each heading with its view. A text with several headings is about the earliest.
 const SUBJECTS: [(&str, Pane); 10] = [
@@ -33,7 +33,7 @@ pub(super) fn view(scenario: &Scenario, named: &[&str]) -> Option<Pane> {
     }
     let experiment = scenario.experiment();
     let (script, traits) = (experiment.script_lines(), experiment.traits());
-    if script.iter().any(|line| line.verb.request_options().is_some()) {
+    if scenario.asks() || script.iter().any(|line| line.verb.request_options().is_some()) {
         return None;
     }
     let changed = Fields::of(scenario);

@@ -3,7 +3,7 @@
 use super::{
     Abilities, Ability, Claim, Evidence, Omission, SystemConfig,
     changed_lines::foreign_settings,
-    guards::beyond_model,
+    guards,
     limits::omissions,
     scene::Scene,
     uses::{abilities_used, of_verb},
@@ -104,7 +104,7 @@ impl Footing {
             });
         }
 
-        used.extend(beyond_model(&scene).map(|reason| refused(Used::Shape, reason.into())));
+        used.extend(guards::touched(&scene).map(|(reason, _)| refused(Used::Shape, reason.into())));
         let (shown, mut used): (Vec<Use>, Vec<Use>) = used.into_iter().partition(|one| one.shown.is_ok());
         let left_out = if used.is_empty() { omissions(&scene) } else { Vec::new() };
         used.extend(shown);

@@ -1,14 +1,22 @@
 //! Runs that use only declared abilities, but combine them in a way that we don't simulate rightly. They are textbook models.
 
-use super::scene::Scene;
+use super::{
+    caveats::{
+        READS,
+        Real::{self, Alike, Worse},
+    },
+    scene::Scene,
+};
 use crate::{
     failure_detector::Detector,
-    scenario::{Pane, SchemeKind, Verb},
+    scenario::{Pane, SchemeKind, Symptom, Verb},
     trace::{OpKind, Outcome},
 };
 
-/// The systems, whether a run is such a case, and what the real system does instead.
-type Guard = (&'static [&'static str], fn(&Scene<'_>) -> bool, &'static str);
+/// The systems, whether a run is such a case, what the real system does instead, and which symptoms that could hide.
+type Guard = (&'static [&'static str], fn(&Scene<'_>) -> bool, &'static str, Real);
+
+const ANYTHING: Real = Real::Unknown(Symptom::ALL);
 
 const GUARDS: &[Guard] = &[
     (
@@ -17,16 +25,19 @@ const GUARDS: &[Guard] = &[
             run.chosen.get("sm") == "on" && (2..run.nodes() as u64 - 1).contains(&run.chosen.number("count"))
         },
         "Patroni would pick that many standbys, and promote no other. We simulate that for one, or for all.",
+        ANYTHING,
     ),
     (
         &["postgresql"],
         |run| run.chosen.get("sm") != "off" && run.chosen.number("count") >= (run.nodes() as u64).max(2),
         "Patroni would lower synchronous_node_count to the number of standbys.",
+        ANYTHING,
     ),
     (
         &["postgresql", "mysql", "mariadb", "redis", "valkey"],
         |run| run.pane == Pane::Racks && run.scenario.modes()[0].leader.detect == Detector::None,
         "Without a failover, writes stop whenever the leader is down.",
+        ANYTHING,
     ),
     (
         &["vitess"],
@@ -35,26 +46,31 @@ const GUARDS: &[Guard] = &[
                 || run.scenario.now().scheme() == SchemeKind::Mod
         },
         "Each of its shards has one range of keys, or of their hashes.",
+        ANYTHING,
     ),
     (
         &["alloydb"],
         |run| run.most_down() > 1,
         "Its regional log doesn’t fail with the nodes, and only one of them is a standby.",
+        ANYTHING,
     ),
     (
         &["mongodb"],
         |run| !run.chosen.has_electable_member(run.nodes()),
         "MongoDB refuses a replica set in which no member can become the primary.",
+        ANYTHING,
     ),
     (
         &["kafka", "elasticsearch", "rds", "alloydb"],
         |run| run.promotes_after_failure(),
         "It chooses the successor of a failed leader by itself, and only after its own timeout.",
+        ANYTHING,
     ),
     (
         &["galera"],
         |run| run.answers_after_pause_of(5),
         "A real node that wakes after 5 s has been evicted, and fails requests until it has joined again.",
+        Alike,
     ),
     (
         &["elasticsearch", "postgresql-logical"],
@@ -67,6 +83,7 @@ const GUARDS: &[Guard] = &[
             })
         },
         "A real node would answer from its own copy. We simulate only reads from the primary.",
+        Worse(READS),
     ),
     (
         &["etcd", "cockroachdb", "tidb"],
@@ -75,6 +92,7 @@ const GUARDS: &[Guard] = &[
                 .any(|(op, node)| op.answered_by.is_some_and(|other| run.are_apart(node, other, op)))
         },
         "A real server passes a request on to the leader, and doesn’t send the client there.",
+        Alike,
     ),
     (
         &["hdfs"],
@@ -84,26 +102,31 @@ const GUARDS: &[Guard] = &[
                 && (run.scenario.now().replicas() as usize) < run.nodes().min(3)
         },
         "A real pipeline has only as many DataNodes as the file has copies.",
+        ANYTHING,
     ),
     (
         &["rds"],
         |run| !run.has_failover() && run.leader_returns_after(10),
         "AWS doesn’t say how soon a failover begins, so we can’t tell if the primary is back in time.",
+        Alike,
     ),
     (
         &["spanner", "dynamodb-table"],
         |run| run.has_needless_election(),
         "A real leader keeps its lease when another replica comes back.",
+        Alike,
     ),
     (
         &["dynamo", "voldemort"],
         |run| run.scenario.now().dcs().len() > 1,
         "It spreads the copies of a key over the data centres, and we don’t.",
+        ANYTHING,
     ),
     (
         &["hbase", "bigtable"],
         changes_members_under_load,
         "Its data stays in the file system, so a move copies nothing.",
+        ANYTHING,
     ),
     (
         &["hbase", "bigtable"],
@@ -114,17 +137,25 @@ const GUARDS: &[Guard] = &[
             is_about_failures || has_stopped_node(run)
         },
         "Its master gives the ranges of a stopped server to the others.",
+        ANYTHING,
     ),
-    (&["memcached"], changes_members_under_load, "A new server starts empty, and nothing is copied to it."),
+    (
+        &["memcached"],
+        changes_members_under_load,
+        "A new server starts empty, and nothing is copied to it.",
+        ANYTHING,
+    ),
     (
         &["couchbase"],
         |run| run.pane == Pane::Racks && (run.nodes() > 3 || run.scenario.now().sites().len() > 1),
         "We haven’t checked where it puts replicas with server groups, or on more than three nodes.",
+        ANYTHING,
     ),
     (
         &["couchbase"],
         |run| has_stopped_node(run) && run.scenario.now().live().count() < 2,
         "It fails over by itself only while most of its nodes run.",
+        ANYTHING,
     ),
 ];
 
@@ -136,9 +167,9 @@ fn has_stopped_node(run: &Scene<'_>) -> bool {
     run.scenario.now().off().next().is_some()
 }
 
-pub(super) fn beyond_model(scene: &Scene<'_>) -> impl Iterator<Item = &'static str> {
+pub(super) fn touched(scene: &Scene<'_>) -> impl Iterator<Item = (&'static str, Real)> {
     GUARDS
         .iter()
-        .filter(|(systems, applies, _)| scene.is_of(systems) && applies(scene))
-        .map(|(.., sentence)| *sentence)
+        .filter(|(systems, applies, ..)| scene.is_of(systems) && applies(scene))
+        .map(|(.., sentence, real)| (*sentence, *real))
 }

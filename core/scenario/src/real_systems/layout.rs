@@ -6,7 +6,7 @@
 use super::{Abilities, Protocol, Shape, SystemConfig, Values, record::Layout};
 use crate::{
     protocol::{consensus::Algorithm, leader_follower::Waits},
-    scenario::{Load, Mode, Pane, Scenario, SchemeKind},
+    scenario::{Asking, Mode, Pane, Scenario, SchemeKind},
     util::limit,
 };
 use alloc::{
@@ -90,7 +90,7 @@ impl Scenario {
         let Some(chosen) = mode.system.as_ref().filter(|_| cluster.assigned().is_empty()) else {
             return Vec::new();
         };
-        let has_events = !experiment.script_lines().is_empty() || experiment.load() != Load::None;
+        let has_events = self.is_played();
         let is_one_system = self
             .modes()
             .iter()

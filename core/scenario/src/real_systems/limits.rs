@@ -1,10 +1,17 @@
 //! Finds out if a run of a real system depends on something that we don't simulate, and which expectations that leaves open.
 
-use super::scene::{Scene, conflicts};
+use super::{
+    caveats::{
+        LOSSES, READS,
+        Real::{self, Alike, Better, Unknown, Worse},
+        STOPS,
+    },
+    scene::{Scene, conflicts},
+};
 use crate::{
     consistency::Guarantee,
     protocol::leader_follower::Store,
-    scenario::{Expect, Expected, Pane, Trouble, Verb},
+    scenario::{Expect, Expected, Pane, Symptom, Trouble, Verb},
     trace::{EventKind, OpKind, Outcome, Version},
     util::SECOND_NS,
 };
@@ -54,6 +61,8 @@ struct Limit {
     is_touched: fn(&Scene<'_>) -> bool,
     /// The real system might answer these otherwise. Empty if the sentence only says which of several real setups the run has.
     overturns: &'static [Question],
+    /// Its meaning for the search for symptoms.
+    real: Real,
     /// One short sentence, if it overturns something: it then has to fit below a headline, next to the rule.
     sentence: &'static str,
 }
@@ -67,6 +76,7 @@ const LIMITS: &[Limit] = &[
         systems: REDIS,
         is_touched: |run| run.restarts_without_snapshot() && run.passes_save_point(),
         overturns: DATA,
+        real: Better(LOSSES),
         sentence: "Snapshots are left out, but a real server would come back with its last one.",
     },
     Limit {
@@ -77,6 +87,7 @@ const LIMITS: &[Limit] = &[
                 && (!run.has_failover() || run.is_majority_down())
         },
         overturns: &[],
+        real: Alike,
         sentence: "By default, a real server wouldn’t have taken a snapshot yet either.",
     },
     Limit {
@@ -87,12 +98,14 @@ const LIMITS: &[Limit] = &[
                 && run.has(|verb| matches!(verb, Verb::Cut(..) | Verb::Split(_) | Verb::Pause(..)))
         },
         overturns: &[Losses, Reads],
+        real: Better(LOSSES),
         sentence: "Since Redis 7, a real master waits up to 10 s for lagging replicas before it shuts down, but ours doesn’t.",
     },
     Limit {
         systems: &["redis-cluster"],
         is_touched: |run| !run.trace.replicas.is_empty() && run.has_failed_request() && !run.has_failover(),
         overturns: &[],
+        real: Alike,
         sentence: "The cluster needs most of its masters and a node for every slot. The picture leaves out the other shards.",
     },
     Limit {
@@ -104,6 +117,7 @@ const LIMITS: &[Limit] = &[
                 && run.writes().any(|op| op.done_ns().is_some_and(|ns| ns - op.start_ns >= patience_ns))
         },
         overturns: &[],
+        real: Alike,
         sentence: "This client ignores it when WAIT counts too few replicas. Yours can treat that as a failure.",
     },
     Limit {
@@ -114,6 +128,7 @@ const LIMITS: &[Limit] = &[
                 && run.follows_write(EventKind::Crashed, TENTH_NS)
         },
         overturns: DATA,
+        real: Better(LOSSES),
         sentence: "With WAIT, this master doesn’t wait for its own disk, but a real one does.",
     },
     Limit {
@@ -126,30 +141,35 @@ const LIMITS: &[Limit] = &[
                 && run.outages.iter().any(|(_, from_ns, to_ns)| is_about_timeout(to_ns - from_ns))
         },
         overturns: &[Losses, Reads, Writers, Failovers],
+        real: Worse(LOSSES),
         sentence: "A real master that restarts just as Sentinel replaces it can take writes that are then lost.",
     },
     Limit {
         systems: &["kafka"],
         is_touched: |run| run.is_majority_down(),
         overturns: &[],
+        real: Alike,
         sentence: "The controller never fails here. If it runs on these brokers, it needs a majority of them.",
     },
     Limit {
         systems: &["kafka"],
         is_touched: |run| run.outages.iter().any(|(.., to_ns)| run.trace.end_ns > to_ns + 300 * SECOND_NS),
         overturns: &[],
+        real: Alike,
         sentence: "The return to the preferred leader, within five minutes, is left out.",
     },
     Limit {
         systems: &["elasticsearch"],
         is_touched: |run| !run.elects_master() && (run.is_majority_down() || run.is_pair_with_outage()),
         overturns: &[],
+        real: Alike,
         sentence: "The master node never fails here. If these nodes elect it, it needs a majority of them.",
     },
     Limit {
         systems: &["elasticsearch"],
         is_touched: |run| run.elects_master() && run.is_pair_with_outage(),
         overturns: &[],
+        real: Alike,
         sentence: "Of two nodes, only the elected master votes, and here that is the first. While it is down, there is no master and no failover.",
     },
     Limit {
@@ -162,6 +182,7 @@ const LIMITS: &[Limit] = &[
                 && (fails_again || run.outages.len() > 1 && run.has_failed_request())
         },
         overturns: &[Losses, Reads, Requests],
+        real: Better(Symptom::ALL),
         sentence: "New copies are left out, but a real cluster makes them on a spare node after a minute.",
     },
     Limit {
@@ -172,6 +193,7 @@ const LIMITS: &[Limit] = &[
                 && run.follows_write(EventKind::Crashed, TENTH_NS)
         },
         overturns: DATA,
+        real: Better(LOSSES),
         sentence: "Here a copy confirms a write just before it is on disk, but a real one waits for the disk.",
     },
     Limit {
@@ -180,6 +202,7 @@ const LIMITS: &[Limit] = &[
             run.is_old() && run.chosen.get("fo") == "Patroni" && run.has_failover() && run.shuts_down()
         },
         overturns: &[Requests],
+        real: Alike,
         sentence: "A shutdown is like a crash here, but a stopped Patroni gives up its key, so a real failover takes seconds.",
     },
     Limit {
@@ -188,6 +211,7 @@ const LIMITS: &[Limit] = &[
             run.chosen.get("fo") == "Patroni" && run.of_leader(EventKind::Killed) && !run.shuts_down()
         },
         overturns: &[],
+        real: Alike,
         sentence: "Here Patroni crashes too. If only PostgreSQL did, Patroni would restart it.",
     },
     Limit {
@@ -196,6 +220,7 @@ const LIMITS: &[Limit] = &[
             run.chosen.get("fo") == "Patroni" && run.of_leader(EventKind::Paused) && run.has_failover()
         },
         overturns: &[],
+        real: Alike,
         sentence: "Patroni has no watchdog here. One would reset a frozen primary first.",
     },
     Limit {
@@ -204,6 +229,7 @@ const LIMITS: &[Limit] = &[
             run.chosen.get("sm") != "off" && run.chosen.number("count") > 1 && run.has_absent_node()
         },
         overturns: &[Losses, Reads, Requests],
+        real: Unknown(Symptom::ALL),
         sentence: "If standbys are missing, the real Patroni waits for those that are left, but ours waits for all or none.",
     },
     Limit {
@@ -220,6 +246,7 @@ const LIMITS: &[Limit] = &[
         ],
         is_touched: |run| run.has(|verb| matches!(verb, Verb::Lag(_, 1..))),
         overturns: &[Losses, Reads, Agreement, Requests],
+        real: Better(Symptom::ALL),
         sentence: "A real replica can’t lag like this, because it confirms only what it has stored: try “is slower”.",
     },
     Limit {
@@ -229,30 +256,35 @@ const LIMITS: &[Limit] = &[
                 && run.directed_requests().any(|(op, node)| op.answered_by != Some(node))
         },
         overturns: &[Requests],
+        real: Worse(STOPS),
         sentence: "A real member that lags answers only when it has caught up, but here the client asks the leader.",
     },
     Limit {
         systems: &["etcd"],
         is_touched: |run| run.slows_disk_of_leader(),
         overturns: &[Requests, Failovers],
+        real: Worse(STOPS),
         sentence: "Unlike ours, a real leader waits for its own disk, so writes stall and it can be replaced.",
     },
     Limit {
         systems: &["postgresql-logical"],
         is_touched: |run| !run.trace.splits.is_empty() && run.has_failover(),
         overturns: &[Losses, Reads, Requests],
+        real: Better(Symptom::ALL),
         sentence: "Here a primary that is cut off takes writes for 30 s, but Patroni stops it after 10 to 20 s.",
     },
     Limit {
         systems: &["postgresql", "mysql", "mariadb", "postgresql-logical", "vitess"],
         is_touched: |run| run.has_request_after(run.handovers(), 0..5, |_| true),
         overturns: &[Requests],
+        real: Alike,
         sentence: "A handover takes milliseconds here, but a real one takes seconds, in which requests fail.",
     },
     Limit {
         systems: &["mysql", "mariadb"],
         is_touched: |run| run.is_old() && run.has_failover() && run.of_leader(EventKind::Restarted),
         overturns: &[Losses, Reads, Writers],
+        real: Worse(LOSSES),
         sentence: "Here the old leader comes back as a replica, but a real one can stay writable.",
     },
     Limit {
@@ -266,12 +298,14 @@ const LIMITS: &[Limit] = &[
                     && run.follows_write(EventKind::Crashed, SECOND_NS))
         },
         overturns: DATA,
+        real: Worse(LOSSES),
         sentence: "Unless sync_binlog is 1, a power failure can cut off the end of the binary log, but here it stays whole.",
     },
     Limit {
         systems: &["mysql"],
         is_touched: |run| run.chosen.get("fo") != "none" && run.takeovers() > 1 + run.handovers().count(),
         overturns: &[Losses, Reads, Requests],
+        real: Unknown(Symptom::ALL),
         sentence: "After a failover, Orchestrator blocks the next one for an hour by default, but here it doesn’t.",
     },
     Limit {
@@ -281,6 +315,7 @@ const LIMITS: &[Limit] = &[
                 && run.has_request_after(run.failures_of_leader(), run.chosen.number("fo")..120, |_| true)
         },
         overturns: &[Requests],
+        real: Alike,
         sentence: "A real failover can take up to two minutes.",
     },
     Limit {
@@ -292,18 +327,21 @@ const LIMITS: &[Limit] = &[
                 && run.writes().any(|op| op.done_ns().is_none_or(|ns| ns - op.start_ns > SECOND_NS))
         },
         overturns: &[Requests],
+        real: Unknown(STOPS),
         sentence: "AWS doesn’t say how long a write waits for a missing node, so this time is our guess.",
     },
     Limit {
         systems: &["alloydb"],
         is_touched: |run| run.has_request_after(run.failures_of_leader(), 30..60, |_| true),
         overturns: &[Requests],
+        real: Alike,
         sentence: "A real failover can take up to a minute.",
     },
     Limit {
         systems: &["mongodb"],
         is_touched: |run| run.chosen.has_arbiter() && run.chosen.get("w") == "majority" && run.nodes() < 5,
         overturns: &[],
+        real: Alike,
         sentence: "This run has w: majority. With so few members besides the arbiter, the real default is w: 1.",
     },
     Limit {
@@ -315,18 +353,21 @@ const LIMITS: &[Limit] = &[
                 && stops.into_iter().any(|stop| run.follows_write(stop, TENTH_NS))
         },
         overturns: DATA,
+        real: Worse(LOSSES),
         sentence: "The journal is saved at once here, but a real crash can lose its last 100 ms.",
     },
     Limit {
         systems: &["etcd"],
         is_touched: |run| !run.is_old() && run.adds_during_outage(),
         overturns: &[Requests],
+        real: Alike,
         sentence: "Here the operator adds a learner once etcd agrees, but without --learner, a new member counts for the majority at once.",
     },
     Limit {
         systems: &["etcd"],
         is_touched: |run| !run.is_old() && run.removes_needed_member(),
         overturns: &[],
+        real: Alike,
         sentence: "etcd refuses to remove a member that its majority needs. Here the operator keeps asking.",
     },
     Limit {
@@ -335,30 +376,35 @@ const LIMITS: &[Limit] = &[
             run.has(|verb| matches!(verb, Verb::Add(_))) && run.has_absent_node() && !run.adds_during_outage()
         },
         overturns: &[Requests],
+        real: Alike,
         sentence: "A new member starts as a learner here, but without --learner, a real one counts for the majority at once.",
     },
     Limit {
         systems: &["cockroachdb"],
         is_touched: |run| run.is_down_for(300) && run.has_spare_node() && run.outages.len() > 1,
         overturns: &[Requests],
+        real: Better(STOPS),
         sentence: "Moving replicas away from a dead node, after five minutes, is left out.",
     },
     Limit {
         systems: &["tidb"],
         is_touched: |run| run.is_down_for(1_800) && run.has_spare_node() && run.outages.len() > 1,
         overturns: &[Requests],
+        real: Better(STOPS),
         sentence: "Moving replicas away from a dead store, after 30 minutes, is left out.",
     },
     Limit {
         systems: &["tidb"],
         is_touched: |run| run.is_majority_down(),
         overturns: &[],
+        real: Alike,
         sentence: "PD is left out. If it runs on these nodes, the whole cluster needs a majority of them.",
     },
     Limit {
         systems: &["tidb", "spanner", "dynamodb-table"],
         is_touched: |run| run.shuts_down(),
         overturns: &[Requests],
+        real: Alike,
         sentence: "A shutdown is like a crash here, but a planned one moves the leaders away first.",
     },
     Limit {
@@ -367,18 +413,21 @@ const LIMITS: &[Limit] = &[
             run.outages.iter().any(|(_, from_ns, _)| *from_ns > run.outages[0].1) && run.is_majority_down()
         },
         overturns: &[Requests],
+        real: Better(STOPS),
         sentence: "Unlike ours, a real leader adds a log replica as soon as one replica is silent.",
     },
     Limit {
         systems: &["cockroachdb", "tidb", "spanner"],
         is_touched: |run| run.pane == Pane::Load,
         overturns: &[Load],
+        real: Alike,
         sentence: "The real system also splits and moves busy ranges by itself, but that doesn’t help a single hot key.",
     },
     Limit {
         systems: &["hbase", "bigtable"],
         is_touched: |run| run.pane == Pane::Ranges,
         overturns: &[Load],
+        real: Alike,
         sentence: "A real move copies nothing, because the files stay where they are.",
     },
     Limit {
@@ -390,6 +439,7 @@ const LIMITS: &[Limit] = &[
             }) && run.has_failed_request()
         },
         overturns: &[Reads],
+        real: Alike,
         sentence: "A real client’s session can expire while it is cut off, but here it goes on.",
     },
     Limit {
@@ -404,24 +454,28 @@ const LIMITS: &[Limit] = &[
             })
         },
         overturns: &[Reads, Agreement],
+        real: Alike,
         sentence: "A real node that crashes can lose the hints of its last 10 s.",
     },
     Limit {
         systems: &["riak"],
         is_touched: |run| run.chosen.get("am") == "true" && !conflicts(run.trace).is_empty(),
         overturns: &[],
+        real: Alike,
         sentence: "This bucket has a type. One without a type has allow_mult = false, and keeps only one value.",
     },
     Limit {
         systems: &["riak"],
         is_touched: |run| run.deletes_after_absence(),
         overturns: &[Reads],
+        real: Worse(&[Symptom::DeletedReturns]),
         sentence: "Here tombstones stay, but Riak drops one after 3 s, so a fallback node can bring the value back.",
     },
     Limit {
         systems: &["voldemort"],
         is_touched: |run| run.writes().any(|op| op.outcome == Outcome::Unknown),
         overturns: &[Reads, Agreement],
+        real: Better(&[Symptom::FailedYetSaved]),
         sentence: "A real client refuses a write at once if it knows that too few nodes are up.",
     },
     Limit {
@@ -430,30 +484,35 @@ const LIMITS: &[Limit] = &[
             !run.is_old() && (run.is_majority_down() || run.is_pair_with_outage()) && run.has_failed_request()
         },
         overturns: &[],
+        real: Alike,
         sentence: "After it has lost its majority, Galera needs all of its last members back, and after a full shutdown a bootstrap. Nobody bootstraps it here.",
     },
     Limit {
         systems: &["galera"],
         is_touched: |run| !run.has_absent_node() && run.writes().any(|op| op.outcome == Outcome::Fail),
         overturns: &[Requests, Reads],
+        real: Alike,
         sentence: "This is a transaction’s error: outside of one, Galera tries a statement once more (wsrep_retry_autocommit).",
     },
     Limit {
         systems: &["galera"],
         is_touched: |run| !run.is_majority_down() && !run.outages.is_empty() && run.has_failed_request(),
         overturns: &[],
+        real: Alike,
         sentence: "This client stays with its node. A load balancer would choose another.",
     },
     Limit {
         systems: &["yjs", "automerge"],
         is_touched: |run| !conflicts(run.trace).is_empty(),
         overturns: &[Reads],
+        real: Alike,
         sentence: "Real ids are random, so either value can win a tie.",
     },
     Limit {
         systems: &["couchdb"],
         is_touched: |run| run.keeps_one_value() && !conflicts(run.trace).is_empty(),
         overturns: &[Reads],
+        real: Alike,
         sentence: "Of two revisions with equally many edits, the higher hash wins, so either value can.",
     },
     Limit {
@@ -465,6 +524,7 @@ const LIMITS: &[Limit] = &[
             run.keeps_one_value() && conflicts(run.trace).iter().any(is_tie)
         },
         overturns: &[Reads],
+        real: Alike,
         sentence: "The real system may break this tie the other way.",
     },
     Limit {
@@ -474,24 +534,28 @@ const LIMITS: &[Limit] = &[
                 && conflicts(run.trace).iter().any(|[one, other]| one.clock_us == other.clock_us)
         },
         overturns: DATA,
+        real: Worse(LOSSES),
         sentence: "With equal timestamps, real nodes each take the other’s value.",
     },
     Limit {
         systems: &["pglogical", "bdr", "dynamodb", "redis-active-active"],
         is_touched: |run| run.nodes() > 2 && run.has(|verb| matches!(verb, Verb::Cut(..))),
         overturns: &[Reads, Agreement],
+        real: Worse(READS),
         sentence: "Here a third node passes changes on, but a real one sends only its own.",
     },
     Limit {
         systems: &["pglogical", "bdr"],
         is_touched: |run| run.nodes() > 2 && run.has_absent_node() && run.has_key_with_two_writers(),
         overturns: DATA,
+        real: Worse(LOSSES),
         sentence: "A real node that catches up can apply the changes of two others in the wrong order.",
     },
     Limit {
         systems: &["mysql-ring", "mariadb-ring", "pglogical", "couchdb"],
         is_touched: |run| run.has_request_after(run.reunions(), 0..180, |op| op.kind == OpKind::Get),
         overturns: &[Reads],
+        real: Worse(READS),
         sentence: "Replication resumes at once here, but a real server can wait for minutes before it connects again.",
     },
     Limit {
@@ -500,6 +564,7 @@ const LIMITS: &[Limit] = &[
             run.scenario.modes()[0].multi.exchange_ns < 15 * SECOND_NS && run.changes_nodes_within(15)
         },
         overturns: &[Losses, Reads],
+        real: Worse(LOSSES),
         sentence: "A real controller waits 15 s before it passes a change on, but ours is quicker.",
     },
 ];
@@ -536,8 +601,16 @@ impl core::fmt::Display for Omission {
     }
 }
 
+fn limits_of(scene: &Scene<'_>) -> impl Iterator<Item = &'static Limit> {
+    LIMITS.iter().filter(|limit| scene.is_of(limit.systems) && (limit.is_touched)(scene))
+}
+
 /// Each thing that a run touches, and that the model of its system leaves out.
 pub(super) fn omissions(scene: &Scene<'_>) -> Vec<Omission> {
-    let touched = LIMITS.iter().filter(|limit| scene.is_of(limit.systems) && (limit.is_touched)(scene));
-    touched.map(|&Limit { sentence, overturns, .. }| Omission { sentence, overturns }).collect()
+    limits_of(scene).map(|&Limit { sentence, overturns, .. }| Omission { sentence, overturns }).collect()
+}
+
+/// The same, for the search for symptoms.
+pub(super) fn touched(scene: &Scene<'_>) -> impl Iterator<Item = (&'static str, Real)> {
+    limits_of(scene).map(|limit| (limit.sentence, limit.real))
 }

@@ -15,6 +15,7 @@ mod alloydb;
 mod cassandra;
 #[rustfmt::skip]
 mod catalogue;
+mod caveats;
 mod changed_lines;
 mod config_file;
 pub mod consensus;
@@ -61,6 +62,7 @@ mod voldemort;
 pub use crate::trace::Words;
 pub use abilities::{Abilities, Ability, Claim, Evidence, Exception, Shape};
 pub use alike::{alike, replicas_in_one_dc};
+pub use caveats::{Caveat, Grounds, refusal};
 pub use config_file::{
     ClusterSize, ConfigFile, ConfigLine, ConfigReport, LineEffect, Refusal, UnnamedSetting,
 };

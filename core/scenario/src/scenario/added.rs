@@ -1,7 +1,7 @@
 //! Settings that are newer than the released types which hold them. These structs aren't released, so a new setting is one more
 //! public field, and needs no getter.
 
-use super::{Experiment, NewKeys, Scenario, Text, named_keys::KeyPicture};
+use super::{Experiment, Never, NewKeys, Scenario, Text, Wanted, named_keys::KeyPicture};
 use alloc::vec::Vec;
 
 /// The settings of a run over time.
@@ -29,6 +29,9 @@ pub struct Added {
     pub new_keys: Option<NewKeys>,
     /// True if a line of the text says more than this scenario, so that no expectation can be checked.
     pub is_read_loosely: bool,
+    /// Set if the scenario asks what can go wrong.
+    pub wanted: Option<Wanted>,
+    pub nevers: Vec<Never>,
 }
 
 impl Added {
@@ -37,6 +40,8 @@ impl Added {
         key_picture: KeyPicture::Auto,
         new_keys: None,
         is_read_loosely: false,
+        wanted: None,
+        nevers: Vec::new(),
     };
 }
 

@@ -1,7 +1,7 @@
 //! The values that a text gets without a line for them: its length, and the layout and the timeout of its system. A change that
 //! we propose must give the run that the reader gets by typing it, so it derives them again.
 
-use super::{Edit, Fields, Load, Mention, Pane, Scenario, Setting};
+use super::{Asking, Edit, Fields, Mention, Pane, Scenario, Setting};
 use crate::scenario::key;
 use crate::{
     trace::Trace,
@@ -43,7 +43,7 @@ impl Scenario {
     /// The field with the client's timeout in the first setup's system. Hot spots have clients of their own.
     #[doc(hidden)]
     pub fn patience(&self) -> Option<(&'static str, String)> {
-        let has_events = !self.experiment.script.is_empty() || self.experiment.load() != Load::None;
+        let has_events = self.is_played();
         let chosen = self.modes()[0].system.as_ref().filter(|_| has_events && !self.shows(Pane::Load))?;
         Some(("timeout", chosen.client_timeout()?.into()))
     }

@@ -12,9 +12,9 @@ pub use point::{Fact, Point};
 use crate::Story;
 use quorate_causes::causes::FactKind;
 use quorate_model::{
-    consistency::Guarantee,
+    consistency::{Guarantee, stale_merged_reads},
     scenario::{Expectation, Expected, Focus, Scenario, Text, Trouble},
-    trace::{EventKind, OpAt, OpKind, Operation, Outcome, Trace},
+    trace::{EventKind, OpAt, OpKind, Operation, Outcome, StorageKind, Trace},
 };
 
 /// Why a story is about its fact. Of several setups, the headline takes the first in this order.
@@ -117,7 +117,16 @@ pub(crate) fn about(story: &Story, op: OpAt) -> Fact {
         }
         point => !point.is_about_nodes() && point.requests().any(|other| other == op),
     };
-    story.facts.iter().find(is_about_it).copied().unwrap_or_else(|| fine(story.trace(), Some(op)))
+    let fact = story.facts.iter().find(is_about_it).copied().or_else(|| stale_merged_read(story, op));
+    fact.unwrap_or_else(|| fine(story.trace(), Some(op)))
+}
+
+/// Several leaders promise no fresh reads, so a stale one is only a fact if the reader follows it.
+fn stale_merged_read(story: &Story, read: OpAt) -> Option<Fact> {
+    let trace = Some(story.trace()).filter(|trace| trace.keeps == StorageKind::Changes)?;
+    let (_, missed) = stale_merged_reads(trace).find(|(stale, _)| *stale == read)?;
+    let point = Point::StaleRead { read, missed, earlier: None };
+    Some(Fact::at(trace, end_of(trace, read), point, Some(FactKind::Broken(Guarantee::FreshReads))))
 }
 
 pub(crate) fn of_kind(story: &Story, kind: FactKind) -> Option<Fact> {

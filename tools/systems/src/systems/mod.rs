@@ -22,7 +22,20 @@ use crate::text::in_words_of;
 pub use numbers::Numbers;
 pub use outcome::Outcome;
 pub use page::Page;
+use quorate_model::{
+    real_systems::{Incident, System},
+    scenario::default_behaviour,
+    util::Named,
+};
 pub use trial::Trial;
+
+/// The link that opens an incident. It opens on this page, or in the playground if the system has elected or several leaders.
+pub fn link(system: &'static System, incident: &Incident) -> String {
+    match system.example() {
+        Some(_) => format!("../play/#{}", incident.address(system)),
+        None => format!("#sys={}&what={}&model={}", system.id, incident.id, default_behaviour(true).id()),
+    }
+}
 
 #[cfg(test)]
 mod tests;

@@ -1,5 +1,6 @@
 //! The widget that other sites embed.
 
+mod asking;
 mod attributes;
 mod chosen;
 mod mounted;
@@ -23,10 +24,11 @@ use crate::{
 };
 pub use mounted::{Mounted, address_of, load_settings, load_widgets, mount, warnings_of};
 
+use asking::Asking;
 use attributes::Attributes;
 use prose::{Composed, LoadingProse, Prose, Shown};
 use quorate_figures::{Shared, catalog};
-use quorate_model::scenario::Problem;
+use quorate_model::scenario::{Asking as _, Problem};
 use std::{cell::RefCell, rc::Rc};
 use web_sys::Element;
 use yew::prelude::*;
@@ -92,10 +94,12 @@ fn OpenWidget(props: &WidgetProps) -> Html {
     let is_settled = use_request(request, &dispatch) && progress.is_none();
     let now = Shown { state: state.clone(), results: results.clone(), address: address.clone() };
     let (composed, loading) = use_prose(props, &now, &dispatch, is_settled);
-    let is_loaded = are_loaded(state.run()) && loading.is_none();
+    let only_asks = state.scenario().asks() && state.scenario().experiment().script_lines().is_empty();
+    let is_loaded = only_asks || are_loaded(state.run()) && loading.is_none();
     let commands = (is_settled && is_loaded).then(|| commands.clone());
-    let has_player = catalog::shown_entries(state.scenario())
-        .any(|view| view.has_player && (view.check)(state.run()).is_ok());
+    let has_player = !only_asks
+        && catalog::shown_entries(state.scenario())
+            .any(|view| view.has_player && (view.check)(state.run()).is_ok());
     commands.iter().filter(|_| !has_player || composed.pictures.is_some()).for_each(Commands::note_no_player);
     *shown.borrow_mut() = use_are_done(commands.clone()).then(|| Shown { state: present.clone(), ..now });
     use_change_events(host, &state, is_loaded);
@@ -134,12 +138,17 @@ fn OpenWidget(props: &WidgetProps) -> Html {
         frame: None,
         widget: Some(widget),
     };
+    let content = if only_asks {
+        html! { <Asking scenario={state.scenario().clone()} width={*width} dispatch={props.dispatch.clone()} /> }
+    } else {
+        own_pictures(&composed, &props).unwrap_or_else(|| views(&props))
+    };
     let has_words = *controls != Controls::Play;
     html! {
         <section class={classes!("quorate", "widget", challenge.is_some().then_some("challenge"))} lang="en" aria-label={name}>
             if let Some(label) = label.filter(|_| has_words) { <h2>{ label }</h2> }
             { for state.problems().first().map(unread).or_else(|| composed.mistakes.first().map(|it| refusal(Some(it.message.clone())))) }
-            <ContextProvider<Instant> context={Instant(present.scenario().experiment().moment_ns())}>{ own_pictures(&composed, &props).unwrap_or_else(|| views(&props)) }</ContextProvider<Instant>>
+            <ContextProvider<Instant> context={Instant(present.scenario().experiment().moment_ns())}>{ content }</ContextProvider<Instant>>
             { for challenge }
             { for loading }
             { progress.unwrap_or_default() }

@@ -15,6 +15,7 @@ use super::{Doubt, Fact, Overload, Request, verdict::Test};
 use crate::causes::FactKind;
 use alloc::{string::String, vec::Vec};
 use quorate_model::{
+    results::Engine,
     scenario::Scenario,
     search,
     trace::{Outcome, Trace},
@@ -65,6 +66,8 @@ pub struct Observation {
     pub facts: Vec<Fact>,
     /// `None` in views without messages.
     pub trace: Option<Trace>,
+    /// The simulator that ran it. `None` in views without messages.
+    pub(super) engine: Option<&'static Engine>,
     /// The requests of the script that got an "ok".
     pub(super) answered: Vec<Request>,
     /// The kinds of facts that the run was sure to show, had they happened.
@@ -88,6 +91,7 @@ impl Observation {
         Observation {
             facts,
             trace: None,
+            engine: None,
             answered,
             tested,
             doubts,

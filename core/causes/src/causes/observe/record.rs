@@ -5,6 +5,7 @@ use crate::causes::{Doubt, Fact, FactKind, Request, Step, StepKind, Subject, ins
 use alloc::vec::Vec;
 use quorate_model::{
     consistency::{Guarantee, Untested, Verdict},
+    results::Engine,
     scenario::{Scenario, SchemeKind, Verb},
     trace::{Actor, Ended, Event, EventKind, OpAt, OpKind, Outcome, StorageKind, Trace},
     util::ClientId,
@@ -174,13 +175,14 @@ impl<'a> Record<'a> {
     }
 
     /// `weight` is the work for each step of the simulation, with its checks. The caller adds the trace.
-    pub fn finish(mut self, weight: u64) -> Observation {
+    pub fn finish(mut self, engine: &'static Engine, weight: u64) -> Observation {
         self.doubt_open_requests();
         let is_answered = |op: &OpAt| self.trace.operation(*op).outcome == Outcome::Ok;
         let answered =
             self.requests.into_iter().filter(|(op, _)| is_answered(op)).map(|(_, it)| it).collect();
         Observation {
             answered,
+            engine: Some(engine),
             tested: self.tested,
             doubts: self.doubts,
             ..Observation::new(self.facts, weight * self.trace.steps)

@@ -2,6 +2,9 @@
 //! resolved them.
 
 mod checks;
+mod reads;
+
+pub use reads::stale_merged_reads;
 
 use crate::{
     crdt::{Crdt, ReplicaId, Rga},

@@ -71,13 +71,16 @@ impl Source<'_> {
     pub(super) fn scenario(&self, start: &Fields, remarks: &mut Remarks) -> Scenario {
         let mut fields = self.alone(start, 1, remarks);
         let items = self.items(remarks);
-        for key in [key::DO, key::PLOT, key::SAY, key::LABELS, key::EXPECT] {
+        for key in [key::DO, key::PLOT, key::SAY, key::LABELS, key::EXPECT, key::NEVER] {
             let values = items.iter().filter(|it| it.0 == key).map(|it| it.3.as_str());
             let values: Vec<&str> =
                 fields.get(key).filter(|it| *it != value::NONE).into_iter().chain(values).collect();
             if !values.is_empty() {
                 fields.set(key, values.join("_"));
             }
+        }
+        if self.lines.question.is_some() && fields.get(key::SYMPTOM).is_none() {
+            fields.set(key::SYMPTOM, "all");
         }
         self.add_setups(&mut fields, remarks);
         // The length, a system's layout and its timeout depend on the view.
@@ -200,7 +203,7 @@ impl Source<'_> {
                 fields.set(key::REPL, scenario.setting(key::REPL));
             }
             let mut staged = fields.clone();
-            for key in [key::DO, key::SHOW] {
+            for key in [key::DO, key::SHOW, key::SYMPTOM, key::NEVER] {
                 staged.set(key, scenario.setting(key));
             }
             let staged = staged.parse().scenario;
@@ -266,7 +269,11 @@ impl Source<'_> {
             Some(("expect", *line, tokens[0].column, item))
         });
         let plot = self.plot.iter().map(|(line, item)| ("plot", *line, 1, item.clone()));
-        events.chain(plot).chain(captions).chain(labels).chain(expectations).collect()
+        let nevers = self.lines.nevers.iter();
+        let nevers = nevers.map(|(line, never)| {
+            (key::NEVER, *line, 1, format!("{}.{}", never.symptom.id(), never.within.id()))
+        });
+        events.chain(plot).chain(captions).chain(labels).chain(expectations).chain(nevers).collect()
     }
 
     /// Adds the shared lines and those of one setup. Its own lines replace shared ones, and lines for single nodes come last.

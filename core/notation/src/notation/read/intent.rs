@@ -3,7 +3,7 @@
 use super::{Analysis, Meaning, Row};
 use crate::notation::{plot_line, remark::plain, token::split_any_comment};
 use alloc::{format, string::String, vec::Vec};
-use quorate_model::scenario::{Action, Flow, Keyspace, PlotLine, Scenario, key};
+use quorate_model::scenario::{Action, Asking, Flow, Keyspace, PlotLine, Scenario, key};
 
 /// The systems that have another name with several leaders.
 const WITH_SEVERAL_LEADERS: [(&str, &str); 2] = [("mysql", "mysql-ring"), ("mariadb", "mariadb-ring")];
@@ -12,7 +12,7 @@ const WITH_SEVERAL_LEADERS: [(&str, &str); 2] = [("mysql", "mysql-ring"), ("mari
 pub(in crate::notation) fn has_levels(scenario: &Scenario) -> bool {
     let has_requests =
         scenario.experiment().script_lines().iter().any(|line| line.verb.request_options().is_some());
-    has_requests && scenario.setting(key::REPL) == "leaderless"
+    (has_requests || scenario.asks()) && scenario.setting(key::REPL) == "leaderless"
 }
 
 /// The rows as they are meant. `None` if that changes nothing.

@@ -2,12 +2,12 @@
 
 use super::{Remarks, Row, challenge, every, plot::PlotSentence};
 use crate::notation::{
-    Fix, Remark,
+    Fix, Remark, asking,
     quantity::time_at,
     token::{Token, find_outside_quotes, quoted, split_comment, tokens, unquoted, word},
 };
 use alloc::{format, string::String, vec::Vec};
-use quorate_model::util::limit;
+use quorate_model::{scenario::Never, util::limit};
 
 #[derive(Default)]
 pub(super) struct Lines<'a> {
@@ -23,6 +23,10 @@ pub(super) struct Lines<'a> {
     /// The lines of a challenge: those that look like settings, and those that look like expectations.
     pub(super) terms: Vec<SettingLine<'a>>,
     pub(super) prices: Vec<(usize, Vec<Token<'a>>)>,
+    /// The line `what can go wrong?`.
+    pub(super) question: Option<usize>,
+    /// Each has its line.
+    pub(super) nevers: Vec<(usize, Never)>,
     /// The open setup's indentation, and whether it has a line yet.
     block: Option<(usize, bool)>,
 }
@@ -112,6 +116,15 @@ impl<'a> Lines<'a> {
             "every" if is_event => {
                 let room = limit::SCRIPT_LINES.saturating_sub(self.events.len());
                 self.events.extend(every::events(number, text.trim_end(), column, room)?);
+                Ok(())
+            }
+            "expect" if let Some(never) = second.filter(|word| word.eq_ignore_ascii_case("never")) => {
+                let words = text[never.as_ptr().addr() - text.as_ptr().addr() + never.len()..].trim_start();
+                self.nevers.push((number, asking::read_never(words, column_of(line, words))?));
+                Ok(())
+            }
+            "what" if asking::is_question(text) => {
+                self.question = Some(number);
                 Ok(())
             }
             "expect" => {

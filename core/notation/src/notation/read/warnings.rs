@@ -5,7 +5,7 @@ use crate::notation::{Fix, Remark, remark::plain};
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
     results::Runner,
-    scenario::{Pane, Scenario, SchemeKind, ScriptLine, Verb, key},
+    scenario::{Asking, Pane, Scenario, SchemeKind, ScriptLine, Verb, key},
     sim::{Ends, Peer},
     util::{ClientId, Named, OrderBy},
 };
@@ -124,7 +124,7 @@ fn of_setups(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
 }
 
 fn of_settings(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
-    let (traits, has_events) = (scenario.experiment().traits(), !source.script.is_empty());
+    let (traits, has_events) = (scenario.experiment().traits(), !source.script.is_empty() || scenario.asks());
     for entry in source.entries {
         let (column, raw) = (entry.line.name_column, entry.line.raw);
         let cluster = scenario.other().filter(|_| entry.line.setup == 2).unwrap_or(scenario.now());

@@ -11,13 +11,19 @@ pub use line::lines_of;
 pub use revise::{ChangedLine, changed_lines, revised};
 
 use super::{
-    BASE, Fields, cast::Cast, derived, expect_line, plot_line, quantity::time_text, scenario_of,
-    token::quoted, value::NONE,
+    BASE, Fields,
+    asking::{QUESTION, never_line},
+    cast::Cast,
+    derived, expect_line, plot_line,
+    quantity::time_text,
+    scenario_of,
+    token::quoted,
+    value::NONE,
 };
 use alloc::{format, string::String, vec::Vec};
 use quorate_challenge::Terms;
 use quorate_model::{
-    scenario::{Action, Mention, PlotLine, Scenario, SchemeKind, When, key},
+    scenario::{Action, Mention, PlotLine, Scenario, SchemeKind, Wanted, When, key},
     util::OrderBy,
 };
 
@@ -28,6 +34,10 @@ pub fn to_text(scenario: &Scenario) -> String {
     let text = Draft::of(scenario).text();
     // An empty string would be read as an address.
     if text.is_empty() { format!("nodes: {}\n", scenario.now().nodes().len()) } else { text }
+}
+
+fn asks_for_list(scenario: &Scenario) -> bool {
+    scenario.added().wanted == Some(Wanted::List)
 }
 
 /// The lines of a text.
@@ -143,7 +153,11 @@ impl<'a> Draft<'a> {
             }
         }
         let has_script = !scenario.experiment().script_lines().is_empty() && fields.take(key::DO).is_some();
-        fields.0.retain(|(key, _)| key != key::SAY && key != key::EXPECT);
+        let has_own_line = |key: &str| {
+            [key::SAY, key::EXPECT, key::NEVER].contains(&key)
+                || key == key::SYMPTOM && asks_for_list(scenario)
+        };
+        fields.0.retain(|(key, _)| !has_own_line(key));
         let has_plot = !scenario.plot().is_empty() && fields.take(key::PLOT).is_some();
         // A node that joins gets its name from its event.
         let plot =
@@ -208,6 +222,9 @@ impl<'a> Draft<'a> {
         };
         let expectations =
             self.scenario.expected().into_iter().map(|it| format!("expect {}", expect_line(&shown, &it)));
+        let expectations = (asks_for_list(self.scenario).then(|| QUESTION.into()).into_iter())
+            .chain(expectations)
+            .chain(self.scenario.added().nevers.iter().copied().map(never_line));
         let mut settings: Vec<String> = of_setup(0).collect();
         let (head, [rules, prose]) = match &self.terms {
             Some(terms) => (

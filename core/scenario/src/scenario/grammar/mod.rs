@@ -1,5 +1,6 @@
 //! Parsers and formatters for the values in an address. The [`settings`](super::settings) table assigns them to settings.
 
+pub(super) mod asking;
 mod atoms;
 pub(super) mod failures;
 pub(super) mod latency;

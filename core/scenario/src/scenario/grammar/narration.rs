@@ -23,7 +23,7 @@ fn phrase(atom: &str, most: usize) -> Result<String, Problem> {
     Ok(text)
 }
 
-fn list<T>(
+pub(super) fn list<T>(
     value: &str,
     most: usize,
     read: impl Fn(&mut Atoms<'_>) -> Result<T, Problem>,
@@ -38,7 +38,7 @@ fn list<T>(
     if value == NONE { Ok(Vec::new()) } else { read_items(value, whole) }
 }
 
-fn joined(items: impl Iterator<Item = String>) -> String {
+pub(super) fn joined(items: impl Iterator<Item = String>) -> String {
     items.reduce(|all, item| all + "_" + &item).unwrap_or_else(|| NONE.into())
 }
 

@@ -14,8 +14,8 @@ use crate::{
     scenario::{
         Case, Cluster, Generated, Scenario, Show, Text,
         grammar::{
-            failures, latency, load, merging, narration, nodes, page, partitions, plot, raft, system, time,
-            tokens, unit, value, verb,
+            asking, failures, latency, load, merging, narration, nodes, page, partitions, plot, raft, system,
+            time, tokens, unit, value, verb,
         },
         merging_options::FIRST_EDITS,
         named_keys, setups, stated,
@@ -1657,6 +1657,24 @@ const VIEWS: &[Setting] = &[
             get: Scenario::expected,
             set: Scenario::set_expected,
         },
+    },
+    Setting {
+        key: key::SYMPTOM,
+        names: &["symptom"],
+        label: "Symptom",
+        help: "Asks what can go wrong with the setup. `all` shows the list, and a symptom such as `old-read` opens its row. In a text, `what can go wrong?` means `all`.",
+        default: "none",
+        group: "Page",
+        field: plain!(Scenario.added.wanted: Custom(asking::read_wanted, asking::write_wanted)),
+    },
+    Setting {
+        key: key::NEVER,
+        names: &["symptoms ruled out"],
+        label: "Symptoms ruled out",
+        help: "No story may show these, each within its budget of failures: `lost-write.one-failure_old-read`. In a text, each is a line `expect never`.",
+        default: "none",
+        group: "Page",
+        field: plain!(Scenario.added.nevers: Custom(asking::read_nevers, asking::write_nevers)),
     },
     Setting {
         key: key::CHALLENGE,

@@ -1,0 +1,117 @@
+//! The answer about one symptom.
+
+use crate::{Budget, Fault, Rule, Symptom, script::Script};
+use alloc::vec::Vec;
+
+#[derive(Clone, Debug)]
+pub struct Answer {
+    pub symptom: Symptom,
+    /// False if the setup can't have it by its nature, like two leaders where nobody leads.
+    pub applies: bool,
+    /// The largest budget that was searched.
+    pub within: Budget,
+    /// The cheapest story that shows it.
+    pub find: Option<Find>,
+    /// The first reason to distrust a story without the symptom, with the budget from which it counts.
+    pub doubt: Option<(Budget, Doubt)>,
+    /// The number of stories that were run for it.
+    pub tried: u32,
+    /// It explains the answer, and never decides it.
+    pub rule: Option<Rule>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    Yes,
+    NotFound,
+    CantTell,
+}
+
+#[derive(Clone, Debug)]
+pub struct Find {
+    pub budget: Budget,
+    pub takes: Takes,
+    /// True if its story is only a lost write, seen from another side.
+    pub is_loss_again: bool,
+    pub(crate) script: Script,
+}
+
+/// The things that go wrong in a story.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Takes {
+    pub faults: Vec<Fault>,
+    pub has_lag: bool,
+    /// True if it stops all of several nodes.
+    pub hits_all: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Doubt {
+    /// With a sentence about what the real system does, and our model doesn't.
+    LeftOut(&'static str),
+    /// Only a timer stops the old leader. Simulated timers are exact, and real ones can be late.
+    Lease,
+    /// A write is lost, but no story shows a read that misses it.
+    UnreadLoss,
+    /// Writes fail even if nothing else does, so no story tests anything.
+    NoWrites,
+    /// A check couldn't decide.
+    Undecided,
+    /// A story, or the whole search, reached its limit of work.
+    TooLarge,
+}
+
+impl Answer {
+    pub const fn verdict(&self) -> Verdict {
+        match (&self.find, &self.doubt) {
+            (Some(_), _) => Verdict::Yes,
+            (None, Some(_)) => Verdict::CantTell,
+            (None, None) => Verdict::NotFound,
+        }
+    }
+
+    pub fn needs(&self) -> Option<Budget> {
+        self.find.as_ref().map(|find| find.budget)
+    }
+
+    /// The largest budget that passed without doubt.
+    pub fn not_found_within(&self) -> Option<Budget> {
+        let open_from = self.needs().into_iter().chain(self.doubt.map(|(budget, _)| budget)).min();
+        open_from.map_or(Some(self.within), Budget::smaller)
+    }
+
+    /// `None` if we can't tell.
+    pub fn can_happen(&self, budget: Budget) -> Option<bool> {
+        if self.needs().is_some_and(|needs| needs <= budget) {
+            return Some(true);
+        }
+        (self.not_found_within() >= Some(budget)).then_some(false)
+    }
+
+    /// Whether "never within this budget" holds. `None` if we can't tell, or if it says nothing about this setup.
+    pub fn meets(&self, budget: Budget) -> Option<bool> {
+        self.can_happen(budget).filter(|_| self.applies).map(|can_happen| !can_happen)
+    }
+
+    /// Keeps the doubt with the smaller budget. One that comes no sooner than the find changes nothing.
+    pub(crate) fn add_doubt(&mut self, budget: Budget, doubt: Doubt) {
+        if budget <= self.within && self.can_happen(budget) == Some(false) {
+            self.doubt = Some((budget, doubt));
+        }
+    }
+
+    /// Orders answers by how hard the symptom is to get. A wrong clock and a long outage are the rarest in their budgets.
+    pub(crate) fn difficulty(&self) -> Difficulty {
+        let is_rare = |find: &Find| matches!(find.takes.faults[..], [Fault::WrongClock | Fault::LongOutage]);
+        let found = self.find.as_ref().map(|find| Difficulty::Needs(find.budget, is_rare(find)));
+        let doubted = self.doubt.map(|(budget, _)| Difficulty::Needs(budget, false));
+        found.into_iter().chain(doubted).min().unwrap_or(Difficulty::NotFound)
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Difficulty {
+    /// A budget, and whether its failure is a rare one.
+    Needs(Budget, bool),
+    NotFound,
+}

@@ -1,0 +1,205 @@
+//! Measures a setup in two pilot runs: who holds the key, how long a write takes, and how long a failover does. Stories take all their
+//! nodes and times from here, so they fit any system.
+
+use crate::{
+    MS, SECOND,
+    script::{ANN, BEN, Request, Role, Script, once_each, outermost},
+    simulator::Simulator,
+};
+use alloc::{string::String, vec::Vec};
+use quorate_model::{
+    failure_detector::Detector,
+    metrics::Leadership,
+    protocol::leader_follower::{Fence, Rules},
+    scenario::{Family, Node, Scenario, Verb},
+    trace::{Actor, ActorAt, Event, EventKind, Operation, Trace},
+    util::{NodeId, Unit, distinct},
+};
+
+/// Any cluster has its first leader by then. The odd number avoids the ticks of round timers.
+const PILOT_WRITE_NS: u64 = 20_037 * MS;
+/// A longer timeout counts as "never".
+const LONGEST_WAIT_NS: u64 = 600 * SECOND;
+/// Stands in for the time of a request that fails.
+const USUAL_TRIP_NS: u64 = 5 * MS;
+const LAGS_MS: [u64; 6] = [100, 50, 20, 10, 5, 2];
+/// A request may cross a slow link this many times, and must still beat every timeout.
+const CROSSINGS: u64 = 6;
+
+/// The price of a setup while nothing fails. `None` if that request fails, or if nobody takes over.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Calm {
+    pub write_ns: Option<u64>,
+    pub read_ns: Option<u64>,
+    pub failover_ns: Option<u64>,
+}
+
+#[derive(Clone, Debug)]
+pub struct Cast {
+    pub calm: Calm,
+    /// The nodes that run at the start.
+    pub nodes: Vec<NodeId>,
+    /// The nodes that hold the key or vote on it. The leader comes first, or else the node that gets a write first.
+    pub copies: Vec<NodeId>,
+    /// The racks and data centres that have several nodes, but not all.
+    pub(crate) places: Vec<Vec<NodeId>>,
+    pub has_leader: bool,
+    pub has_monitor: bool,
+    /// The time of the first write.
+    pub start_ns: u64,
+    /// Any request is over after this time, unless something is slow or has failed.
+    pub trip_ns: u64,
+    /// Every timeout of the servers has passed after this time.
+    pub settle_ns: u64,
+    /// A delay that nobody takes for a failure.
+    pub lag_ns: u64,
+    pub(crate) timeout_ns: u64,
+}
+
+impl Cast {
+    /// Also returns the calm run. The error is a sentence for the user.
+    pub(crate) fn measure(simulator: &Simulator) -> Result<(Cast, Script, Trace), String> {
+        let setup = &simulator.setup;
+        let read_ns = PILOT_WRITE_NS + 2 * SECOND;
+        let mut script = Script { until_ns: read_ns + 2 * SECOND, ..Script::default() };
+        script.add(PILOT_WRITE_NS, Role::Opening, [Request::Write(1).by(ANN, None)]);
+        script.add(read_ns, Role::Other, [Request::Read.by(ANN, None)]);
+        let trace = simulator.trace(&script)?;
+        let nodes: Vec<NodeId> = setup.now().live().collect();
+        let traits = setup.experiment().traits();
+        let has_leader = !matches!(traits.family, Family::Leaderless | Family::MultiLeader);
+        let copies = copies(setup, &trace, &nodes, has_leader).ok_or("all its nodes are down")?;
+        let duration = |request: &Operation| Some(request.done_ns()? - request.start_ns);
+        let [write_ns, read_ns] = [0, 1].map(|at| trace.operations.get(at).and_then(duration));
+        let trip_ns = write_ns.max(read_ns).unwrap_or(USUAL_TRIP_NS).max(1).next_multiple_of(MS);
+        let first_leader = trace.events.iter().find(|event| matches!(event.what, EventKind::Leads { .. }));
+        let ready_ns = first_leader.map_or(0, |event| event.at_ns) + SECOND / 2 + 4 * trip_ns;
+        let start_ns = ready_ns.next_multiple_of(SECOND);
+        let failover_ns = failover_ns(simulator, start_ns, copies[0])?;
+        let slowest_ns = longest_wait_ns(setup).max(failover_ns.unwrap_or(0));
+        let cast = Cast {
+            calm: Calm { write_ns, read_ns, failover_ns },
+            places: places(setup),
+            has_leader,
+            has_monitor: trace.events.iter().any(|event| trace.actor(event.actor) == Actor::Monitor),
+            start_ns,
+            trip_ns,
+            settle_ns: (slowest_ns + slowest_ns / 4 + SECOND).next_multiple_of(SECOND),
+            lag_ns: harmless_lag_ns(setup, failover_ns),
+            timeout_ns: setup.experiment().timeout_ns(),
+            nodes,
+            copies,
+        };
+        Ok((cast, script, trace))
+    }
+
+    pub fn first(&self) -> NodeId {
+        self.copies[0]
+    }
+
+    pub fn followers(&self) -> &[NodeId] {
+        &self.copies[1..]
+    }
+
+    /// The node to name in a request. A client finds the leader by itself.
+    pub(crate) fn door(&self, node: NodeId) -> Option<NodeId> {
+        (!self.has_leader || node != self.first()).then_some(node)
+    }
+
+    /// A script that has only the write of the old value.
+    pub(crate) fn opening(&self) -> Script {
+        let mut script = Script::default();
+        script.add(self.start_ns, Role::Opening, [Request::Write(1).by(ANN, None)]);
+        script
+    }
+
+    /// The time of the first failure. The old value is everywhere by then.
+    pub(crate) const fn trouble_ns(&self) -> u64 {
+        self.start_ns + SECOND
+    }
+
+    /// Ends a script with Ben's reads.
+    pub(crate) fn close(&self, mut script: Script, at_ns: u64) -> Script {
+        let nodes = once_each([self.first()].into_iter().chain(outermost(self.followers())));
+        script.add(at_ns, Role::Final, nodes.into_iter().map(|node| Request::Read.by(BEN, Some(node))));
+        script.until(at_ns + SECOND + 4 * self.trip_ns)
+    }
+}
+
+pub(crate) fn node(trace: &Trace, actor: ActorAt) -> Option<NodeId> {
+    if let Actor::Node(id) = trace.actor(actor) { Some(id) } else { None }
+}
+
+fn copies(setup: &Scenario, calm: &Trace, nodes: &[NodeId], has_leader: bool) -> Option<Vec<NodeId>> {
+    let gets_write = |event: &&Event| {
+        use EventKind::{Accepted, Applied, Received, Stored};
+        event.at_ns >= PILOT_WRITE_NS
+            && matches!(event.what, Stored { .. } | Received { .. } | Applied { .. } | Accepted { .. })
+    };
+    let holders = || calm.events.iter().filter(gets_write).filter_map(|event| node(calm, event.actor));
+    let leader = || node(calm, calm.operations.first()?.answered_by?);
+    let first = if has_leader { leader() } else { holders().next() };
+    let first = first.filter(|first| nodes.contains(first)).or(nodes.first().copied())?;
+    // Arbiters and witnesses hold nothing, but they vote.
+    let are_all_members = has_leader && nodes.len() <= setup.now().replicas() as usize;
+    let others = if are_all_members { nodes.to_vec() } else { distinct(holders()) };
+    Some(once_each([first].into_iter().chain(others).filter(|copy| nodes.contains(copy))))
+}
+
+fn places(setup: &Scenario) -> Vec<Vec<NodeId>> {
+    let nodes: Vec<&Node> = setup.now().nodes().iter().filter(|node| !setup.now().is_down(node.id)).collect();
+    let units = nodes.iter().flat_map(|node| [Unit::Dc(node.site.dc), Unit::Rack(node.site.rack)]);
+    let members = |unit| nodes.iter().filter(|node| node.is_in(unit)).map(|node| node.id).collect::<Vec<_>>();
+    let groups = once_each(units).into_iter().map(members);
+    once_each(groups.filter(|group| (2..nodes.len()).contains(&group.len())))
+}
+
+fn failover_ns(simulator: &Simulator, start_ns: u64, leader: NodeId) -> Result<Option<u64>, String> {
+    if simulator.setup.experiment().traits().family == Family::Leaderless {
+        return Ok(None);
+    }
+    let (crash_ns, wait_ns) = (start_ns + SECOND, longest_wait_ns(&simulator.setup));
+    let mut script = Script { until_ns: crash_ns + SECOND + 3 * wait_ns, ..Script::default() };
+    script.add(start_ns, Role::Opening, [Request::Write(1).by(ANN, None)]);
+    script.add(crash_ns, Role::Fault, [Verb::Kill(Unit::Node(leader))]);
+    let trace = simulator.trace(&script)?;
+    let Some(write) = trace.operations.first() else { return Ok(None) };
+    let gaps = Leadership::of(&trace, write.partition).unled();
+    let ended = gaps.into_iter().filter(|gap| (crash_ns..trace.end_ns).contains(&gap.to_ns));
+    Ok(ended.map(|gap| gap.to_ns - gap.from_ns).max())
+}
+
+/// The times after which a leader or its monitor takes silence for a failure.
+fn patience_ns(rules: &Rules) -> impl Iterator<Item = u64> {
+    let detection = if let Detector::Timeout(ns) = rules.detect { Some(ns) } else { None };
+    let lease = if let Fence::Lease(ns) = rules.fence { Some(ns) } else { None };
+    [detection, lease, rules.give_up_ns, rules.in_sync_lag_ns()].into_iter().flatten()
+}
+
+fn longest_wait_ns(setup: &Scenario) -> u64 {
+    /// Gossip needs about this long to convict a node, and leaders in several data centres to agree on their members.
+    const GOSSIP_NS: u64 = 20 * SECOND;
+    const MEMBERS_NS: u64 = 8 * SECOND;
+    /// Votes can be split, so an election may need several rounds.
+    const ELECTION_ROUNDS: u64 = 3;
+    let mode = &setup.modes()[0];
+    let (leader, election) = (&mode.leader, &setup.raft().rules);
+    let waits: Vec<u64> = match setup.experiment().traits().family {
+        Family::Leaderless => [mode.quorum.sync_ns, mode.quorum.gossip.map_or(0, |_| GOSSIP_NS)].into(),
+        Family::MultiLeader => patience_ns(leader).chain([mode.multi.exchange_ns, MEMBERS_NS]).collect(),
+        Family::Raft => [ELECTION_ROUNDS * election.timeout_ns[1], 2 * election.lease_ns].into(),
+        Family::Leader => {
+            let reports = [leader.min_followers.map(|needed| needed.lag_ns), leader.drop_ns];
+            let intervals = [leader.silence_ns, leader.flush_ns, leader.ship_ns];
+            patience_ns(leader).chain(reports.into_iter().flatten()).chain(intervals).collect()
+        }
+    };
+    waits.into_iter().filter(|ns| *ns <= LONGEST_WAIT_NS).fold(SECOND, u64::max)
+}
+
+fn harmless_lag_ns(setup: &Scenario, failover_ns: Option<u64>) -> u64 {
+    let has_failover = setup.experiment().traits().has_failover;
+    let of_leader = patience_ns(&setup.modes()[0].leader).filter(|_| has_failover);
+    let shortest_ns = of_leader.chain(failover_ns).fold(setup.experiment().timeout_ns(), u64::min);
+    LAGS_MS.into_iter().map(|ms| ms * MS).find(|lag_ns| CROSSINGS * lag_ns <= shortest_ns).unwrap_or(MS)
+}

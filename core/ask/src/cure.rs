@@ -1,0 +1,267 @@
+//! Finds the change of one or two settings that pushes a symptom furthest away. The known story is only the first test: a cure
+//! must also survive the whole search.
+
+use crate::{
+    Answer, Budget, Calm, Find, Study, Symptom,
+    answer::Difficulty,
+    knobs,
+    signs::{Reader, Sign},
+    simulator::Simulator,
+};
+use alloc::{boxed::Box, vec::Vec};
+use core::cmp::Reverse;
+use quorate_model::{
+    real_systems::Footing,
+    results::Engine,
+    scenario::Scenario,
+    trace::Outcome,
+    util::{OrderBy, Pace, Task},
+};
+
+/// Beyond this, a simpler change beats a stronger one: no single failure brings the symptom, except for a wrong clock.
+const FAR_ENOUGH: Difficulty = Difficulty::Needs(Budget::OneFailure, true);
+/// The most cures that are compared, for single settings and again for pairs.
+const MOST_SEARCHES: usize = 8;
+
+#[derive(Clone, Debug)]
+pub struct Cure {
+    /// The setup with the change.
+    pub setup: Scenario,
+    /// The keys of the general settings that change. The system's own are in [`setup`](Self::setup).
+    pub keys: Vec<&'static str>,
+    /// The answer about the symptom there.
+    pub answer: Answer,
+    pub calm: Calm,
+    /// The other symptoms that then need fewer failures.
+    pub worse: Vec<Answer>,
+}
+
+/// A change that has pushed the symptom away.
+struct Candidate {
+    study: Study,
+    answer: Answer,
+    settings: usize,
+    /// `None` until it is priced.
+    worse: Option<Vec<Answer>>,
+}
+
+impl Candidate {
+    /// The number of symptoms that get seriously worse. Any setup that waits for more nodes stops after fewer failures.
+    fn harm(&self) -> usize {
+        let is_serious = |answer: &&Answer| match answer.symptom {
+            Symptom::FailedYetSaved => false,
+            Symptom::WritesStop | Symptom::ReadsStop => answer.needs() < Some(Budget::OneFailure),
+            _ => true,
+        };
+        self.worse.iter().flatten().filter(is_serious).count()
+    }
+
+    fn reach(&self) -> Difficulty {
+        self.answer.difficulty().min(FAR_ENOUGH)
+    }
+
+    fn is_ideal(&self) -> bool {
+        self.worse.is_some() && self.harm() == 0 && self.reach() == FAR_ENOUGH
+    }
+}
+
+/// The times and outcomes of a run's requests, and its length in steps. Two setups that agree in these behave alike in that story.
+type Course = (Vec<(Outcome, Option<u64>)>, u64);
+
+struct Doctor<'a> {
+    study: &'a Study,
+    /// The answers for the reader's own setup.
+    answers: &'a [Answer],
+    patient: &'a Answer,
+    find: &'a Find,
+    tried: Vec<Scenario>,
+    candidates: Vec<Candidate>,
+    searches: usize,
+    pace: &'a Pace,
+}
+
+impl Study {
+    /// `answers` are those for all symptoms. `None` if the symptom isn't found, or if no change helps.
+    pub fn cure<'a>(
+        &'a self,
+        symptom: Symptom,
+        answers: &'a [Answer],
+        pace: &'a Pace,
+    ) -> Task<'a, Option<Cure>> {
+        Box::pin(async move {
+            let patient = answers.iter().find(|answer| answer.symptom == symptom)?;
+            let (find, tried) = (patient.find.as_ref()?, Vec::from([self.setup().clone()]));
+            let mut doctor = Doctor {
+                study: self,
+                answers,
+                patient,
+                find,
+                tried,
+                candidates: Vec::new(),
+                searches: 0,
+                pace,
+            };
+            doctor.search().await;
+            let priced = doctor.candidates.into_iter().filter(|candidate| candidate.worse.is_some());
+            let Candidate { study, answer, worse, .. } = priced.min_by_key(|candidate| {
+                (
+                    candidate.harm(),
+                    Reverse(candidate.reach()),
+                    candidate.settings,
+                    Reverse(candidate.answer.difficulty()),
+                )
+            })?;
+            let keys = knobs::changed_keys(self.setup(), study.setup());
+            Some(Cure { setup: study.setup().clone(), keys, answer, calm: study.cast.calm, worse: worse? })
+        })
+    }
+}
+
+impl Doctor<'_> {
+    async fn search(&mut self) {
+        let knobs = knobs::all(self.study.setup(), self.patient.symptom);
+        let usual = self.replay(self.study.setup()).map(|(_, course)| course);
+        // Only a setting that does something in the known story can be the first of a pair.
+        let mut movers = Vec::new();
+        for knob in &knobs {
+            let Some(changed) = knob.turn(self.study.setup()) else { continue };
+            let course = self.consider(&changed, 1, knob.is_size()).await;
+            if knob.is_size()
+                || course.is_some_and(|course| Some(course) != usual)
+                || !knobs::is_accepted(&changed)
+            {
+                movers.push((knob, changed));
+            }
+        }
+        self.searches = 0;
+        if self.price().await {
+            return;
+        }
+        for (first, once) in &movers {
+            for second in knobs.iter().filter(|second| second.key() != first.key()) {
+                let Some(twice) = second.turn(once) else { continue };
+                self.consider(&twice, 2, first.is_size() || second.is_size()).await;
+                let is_promising =
+                    |candidate: &Candidate| candidate.worse.is_none() && candidate.reach() == FAR_ENOUGH;
+                if self.candidates.last().is_some_and(is_promising) && self.price().await
+                    || self.searches >= MOST_SEARCHES
+                {
+                    break;
+                }
+            }
+            if self.candidates.iter().any(Candidate::is_ideal) || self.searches >= MOST_SEARCHES {
+                break;
+            }
+        }
+        self.price().await;
+    }
+
+    /// Whether the known story still shows the symptom in another setup, and how it goes there.
+    fn replay(&self, setup: &Scenario) -> Option<(bool, Course)> {
+        let played = Simulator::new(setup.clone(), self.study.simulator.engine).play(&self.find.script)?;
+        self.study.simulator.count(played.trace());
+        let sign = Reader::new(&self.study.cast, None, &self.find.script, &played).sign(self.patient.symptom);
+        let requests =
+            played.trace().operations.iter().map(|request| (request.outcome, request.end_ns)).collect();
+        Some((matches!(sign, Sign::Shown(_)), (requests, played.trace().steps)))
+    }
+
+    /// Tests a changed setup. Returns the course of the known story there, unless the setup isn't new.
+    async fn consider(
+        &mut self,
+        changed: &Scenario,
+        settings: usize,
+        has_other_size: bool,
+    ) -> Option<Course> {
+        if self.tried.contains(changed) || !knobs::is_accepted(changed) {
+            return None;
+        }
+        self.tried.push(changed.clone());
+        let (is_shown, course) = self.replay(changed)?;
+        self.study.simulator.rest(self.pace).await;
+        // The known story counts its failures for the old size.
+        if (!is_shown || has_other_size)
+            && self.searches < MOST_SEARCHES
+            && let Some(study) = self.study.of_change(changed)
+        {
+            let answer = study.answer(self.patient.symptom, Budget::Any, self.pace).await;
+            self.study.simulator.add_runs(study.runs());
+            if answer.difficulty() > self.patient.difficulty() {
+                self.searches += 1;
+                self.candidates.push(Candidate { study, answer, settings, worse: None });
+            }
+        }
+        Some(course)
+    }
+
+    /// Prices the candidates, the most promising first, until one does no harm. True if that one is ideal.
+    async fn price(&mut self) -> bool {
+        self.candidates.order_by_key(|candidate| {
+            (Reverse(candidate.reach()), candidate.settings, Reverse(candidate.answer.difficulty()))
+        });
+        for candidate in &mut self.candidates {
+            if candidate.worse.is_none() {
+                let runs_before = candidate.study.runs();
+                candidate.worse =
+                    Some(worse(&candidate.study, self.answers, self.patient.symptom, self.pace).await);
+                self.study.simulator.add_runs(candidate.study.runs() - runs_before);
+            }
+            if candidate.harm() == 0 {
+                return candidate.is_ideal();
+            }
+        }
+        false
+    }
+}
+
+/// The symptoms that need fewer failures in `study` than in `before`, up to one failure.
+async fn worse(study: &Study, before: &[Answer], cured: Symptom, pace: &Pace) -> Vec<Answer> {
+    let could_worsen = |answer: &&Answer| answer.symptom != cured && answer.not_found_within().is_some();
+    let symptoms: Vec<Symptom> = before.iter().filter(could_worsen).map(|answer| answer.symptom).collect();
+    let mut after = study.answers(&symptoms, Budget::OneFailure, &|_| (), pace).await;
+    after.retain(|new| {
+        let was_safe = |budget| {
+            before.iter().any(|old| old.symptom == new.symptom && old.can_happen(budget) == Some(false))
+        };
+        new.needs().is_some_and(was_safe)
+    });
+    after
+}
+
+impl Study {
+    /// `None` if the changed setup has given up something that the reader can't do without: writes, reads, failovers or its name.
+    fn of_change(&self, changed: &Scenario) -> Option<Study> {
+        let study = Study::new(changed, self.simulator.engine).ok()?;
+        let (old, new) = (self.cast.calm, study.cast.calm);
+        let keeps = |old: Option<u64>, new: Option<u64>| old.is_none() || new.is_some();
+        let is_textbook = |study: &Study| study.footing.as_ref().is_some_and(Footing::is_textbook);
+        let is_usable = new.write_ns.is_some()
+            && keeps(old.read_ns, new.read_ns)
+            && keeps(old.failover_ns, new.failover_ns)
+            && (is_textbook(self) || !is_textbook(&study));
+        is_usable.then_some(study)
+    }
+}
+
+/// The test for a change that has cured one run: the real server accepts it, and the symptom needs more failures than before, or
+/// more than `within`. Both scenarios count with their first setup.
+pub fn is_cure<'a>(
+    [before, after]: [&'a Scenario; 2],
+    symptom: Symptom,
+    within: Budget,
+    engine: &'static Engine,
+    pace: &'a Pace,
+) -> Task<'a, bool> {
+    Box::pin(async move {
+        let difficulty = async |setup| {
+            let mut answer = Study::new(setup, engine).ok()?.answer(symptom, within, pace).await;
+            answer.doubt = None;
+            Some(answer.difficulty())
+        };
+        knobs::is_accepted(after)
+            && match difficulty(after).await {
+                None | Some(Difficulty::NotFound) => true,
+                found => found > difficulty(before).await,
+            }
+    })
+}

@@ -1,0 +1,138 @@
+//! The changes that a cure may consist of: a real system's own settings, or else our general ones, and the size of the cluster.
+
+use crate::Symptom;
+use alloc::{string::String, vec, vec::Vec};
+use quorate_model::{
+    real_systems::{SystemConfig, refusal},
+    scenario::{Asking, Edit, Family, Rule, SETTINGS, Scenario, key},
+    search::rule_values,
+    util::OrderBy,
+};
+
+/// The usual sizes of a cluster that survives one failure, and two.
+const SIZES: [usize; 2] = [3, 5];
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Knob {
+    /// One of the system's own settings by its key, and the new value.
+    Own(&'static str, String),
+    General(&'static str, String),
+    Nodes(usize),
+    Copies(usize),
+}
+
+impl Knob {
+    pub(crate) const fn key(&self) -> &'static str {
+        match self {
+            Knob::Own(key, _) | Knob::General(key, _) => key,
+            Knob::Nodes(_) => key::NODES,
+            Knob::Copies(_) => key::RF,
+        }
+    }
+
+    pub(crate) const fn is_size(&self) -> bool {
+        matches!(self, Knob::Nodes(_) | Knob::Copies(_))
+    }
+
+    /// `None` if the change is impossible, or the real server would refuse it.
+    pub(crate) fn turn(&self, setup: &Scenario) -> Option<Scenario> {
+        let edits = match self {
+            Knob::Own(key, value) => {
+                let mut chosen = setup.modes()[0].system.clone()?;
+                chosen.set(key, value).ok()?;
+                return retuned(setup, &chosen);
+            }
+            Knob::General(key, value) => vec![Edit::set(key, value)],
+            Knob::Nodes(count) => {
+                let has_site_per_node =
+                    setup.now().dcs().len() == setup.now().nodes().len() && setup.now().dcs().len() > 1;
+                let sites = has_site_per_node.then(|| Edit::set(key::DCS, count));
+                [Edit::set(key::NODES, count)].into_iter().chain(sites).collect()
+            }
+            Knob::Copies(count) => vec![Edit::set(key::RF, count)],
+        };
+        Some(setup.with_edits(&edits).ok()?.without_earlier_cluster())
+    }
+}
+
+/// A setup with other settings of its system. If the reader has written one of them as a general line, that line changes.
+pub fn retuned(setup: &Scenario, chosen: &SystemConfig) -> Option<Scenario> {
+    let [_, settings] = chosen.address();
+    let with = |settings: &str| setup.with_edit(&Edit::set(key::SET, settings)).ok();
+    let (plain, changed) = (with(&setup.setting(key::SET))?, with(&settings)?);
+    let (mut effects, written) = (plain.edits_towards(&changed), plain.edits_towards(setup));
+    effects.retain(|edit| !is_choice_of_settings(edit));
+    let is_overruled = |effect: &Edit| written.iter().any(|line| line.is_like(effect));
+    if effects.is_empty() || !effects.iter().all(is_overruled) {
+        effects = setup.retuning(0, &settings);
+    }
+    Some(setup.with_edits(&effects).ok()?.without_earlier_cluster())
+}
+
+/// A system's settings as a setup has them. A general line such as `write level: one` replaces the setting that says the same.
+pub fn as_written(setup: &Scenario, chosen: &SystemConfig) -> SystemConfig {
+    let with = |chosen: &SystemConfig| setup.with_edit(&Edit::set(key::SET, &chosen.address()[1])).ok();
+    let distance = |chosen: &SystemConfig| {
+        let differences = with(chosen)?.edits_towards(setup);
+        Some(differences.iter().filter(|edit| !is_choice_of_settings(edit)).count())
+    };
+    let mut written = chosen.clone();
+    for own in chosen.settings() {
+        let Some(now) = distance(&written).filter(|distance| *distance > 0) else { break };
+        let mut variants = own.offered().into_iter().filter_map(|value| {
+            let mut variant = written.clone();
+            variant.set(own.key, &value).ok().map(|()| variant)
+        });
+        let closer = variants.find(|variant| distance(variant).is_some_and(|distance| distance < now));
+        written = closer.unwrap_or(written);
+    }
+    written
+}
+
+fn is_choice_of_settings(edit: &Edit) -> bool {
+    matches!(edit, Edit::Set(key, _) if key.trim_end_matches('1') == key::SET)
+}
+
+/// True if the real server would accept the settings of a setup together.
+pub fn is_accepted(setup: &Scenario) -> bool {
+    setup.modes()[0].system.as_ref().is_none_or(|chosen| refusal(chosen).is_none())
+}
+
+/// The keys of the general settings that a cure has changed, apart from those that follow from its system's own.
+pub(crate) fn changed_keys(before: &Scenario, after: &Scenario) -> Vec<&'static str> {
+    let chosen = after.modes()[0].system.as_ref();
+    let is_retuned = chosen != before.modes()[0].system.as_ref();
+    let start = chosen.filter(|_| is_retuned).and_then(|chosen| retuned(before, chosen));
+    let start = start.as_ref().unwrap_or(before);
+    let rules =
+        SETTINGS.iter().filter(|setting| Rule::find(setting.key).is_some()).map(|setting| setting.key);
+    [key::NODES, key::RF]
+        .into_iter()
+        .chain(rules)
+        .filter(|key| start.setting(key) != after.setting(key))
+        .collect()
+}
+
+/// Words come before numbers, because `majority` stays right when the cluster grows.
+pub(crate) fn all(setup: &Scenario, symptom: Symptom) -> Vec<Knob> {
+    let mut knobs: Vec<Knob> = match &setup.modes()[0].system {
+        Some(chosen) => {
+            let values =
+                chosen.settings().flat_map(|own| own.offered().into_iter().map(|value| (own.key, value)));
+            values.map(|(key, value)| Knob::Own(key, value)).collect()
+        }
+        None => {
+            rule_values(setup).into_iter().map(|change| Knob::General(change.key, change.value)).collect()
+        }
+    };
+    knobs.order_by_key(|knob| matches!(knob, Knob::Own(_, value) if value.parse::<u32>().is_ok()));
+    if !symptom.is_outage() {
+        return knobs;
+    }
+    let cluster = setup.now();
+    let has_simple_layout = cluster.sites().len() == 1 || cluster.sites().len() == cluster.nodes().len();
+    let larger = |now: usize| SIZES.into_iter().filter(move |size| has_simple_layout && *size > now);
+    let has_copies = setup.experiment().traits().family != Family::MultiLeader;
+    let copies = larger(cluster.replicas() as usize).filter(|_| has_copies).map(Knob::Copies);
+    larger(cluster.nodes().len()).map(Knob::Nodes).chain(copies).chain(knobs).collect()
+}

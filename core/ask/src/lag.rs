@@ -1,0 +1,92 @@
+//! The ways in which replicas fall behind without a failure. Every delay stays below all timeouts.
+
+use crate::{
+    Cast, MS,
+    script::{Role, Script, peers, without},
+};
+use alloc::{format, string::String, vec, vec::Vec};
+use quorate_model::{
+    protocol::leader_follower::Stage,
+    scenario::{Family, Scenario, Verb, key},
+    util::NodeId,
+};
+
+/// Events and settings that a story has besides its failures.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Weather {
+    pub(crate) events: Vec<Verb>,
+    pub(crate) settings: Vec<(&'static str, String)>,
+}
+
+impl Weather {
+    pub(crate) fn of_settings(settings: &[(&'static str, &str)]) -> Self {
+        Weather {
+            events: Vec::new(),
+            settings: settings.iter().map(|(key, value)| (*key, (*value).into())).collect(),
+        }
+    }
+
+    fn of_events(events: Vec<Verb>) -> Self {
+        Weather { events, settings: Vec::new() }
+    }
+
+    pub(crate) fn add_to(&self, script: &mut Script, at_ns: u64) {
+        script.add(at_ns, Role::Lag, self.events.iter().cloned());
+        script.settings.extend(self.settings.iter().cloned());
+    }
+}
+
+pub(crate) struct Lags {
+    /// All followers get a write late.
+    pub(crate) late: Weather,
+    /// The link from the first node to the last copy is slow.
+    pub(crate) one_link: Weather,
+    /// The calm comes first.
+    pub(crate) all: Vec<Weather>,
+}
+
+impl Lags {
+    pub(crate) fn new(setup: &Scenario, cast: &Cast) -> Self {
+        let (first, followers, copies) = (&cast.copies[..1], cast.followers(), &cast.copies[..]);
+        let Some(last) = followers.last().map(core::slice::from_ref) else {
+            return Lags {
+                late: Weather::default(),
+                one_link: Weather::default(),
+                all: vec![Weather::default()],
+            };
+        };
+        let slow = |some: &[NodeId], others: &[NodeId]| {
+            Weather::of_events(vec![Verb::SlowLink(peers(some), peers(others), cast.lag_ns)])
+        };
+        let (one_link, all_links) = (slow(first, last), slow(first, followers));
+        let interval = late_interval(setup, cast);
+        let mut all = vec![Weather::default()];
+        all.extend(interval.clone());
+        all.extend([one_link.clone(), slow(&without(copies, last), last), all_links.clone()]);
+        if copies.len() > 3 {
+            let (near, far) = copies.split_at(copies.len() - 2);
+            all.push(slow(near, far));
+        }
+        let homes = cast.places.iter().filter(|place| place.contains(&cast.first()));
+        all.extend(homes.map(|home| slow(home, &without(&cast.nodes, home))));
+        // A follower that must apply a write before it confirms it can't lag in this way.
+        if setup.experiment().traits().has_failover && setup.modes()[0].leader.ack.stage != Stage::Applied {
+            all.push(Weather::of_events(
+                followers.iter().map(|node| Verb::Lag(*node, cast.lag_ns)).collect(),
+            ));
+        }
+        Lags { late: interval.unwrap_or(all_links), one_link, all }
+    }
+}
+
+/// A longer interval between batches. Real systems have no such setting.
+fn late_interval(setup: &Scenario, cast: &Cast) -> Option<Weather> {
+    let (mode, traits) = (&setup.modes()[0], setup.experiment().traits());
+    let (key, usual_ns) = match traits.family {
+        _ if setup.has_system() => return None,
+        Family::Leader if traits.has_failover => (key::SHIP, mode.leader.ship_ns),
+        Family::MultiLeader => (key::EXCHANGE, mode.multi.exchange_ns),
+        _ => return None,
+    };
+    (usual_ns < cast.lag_ns).then(|| Weather::of_settings(&[(key, &format!("{}ms", cast.lag_ns / MS))]))
+}

@@ -1,0 +1,53 @@
+//! Finds out what can go wrong with a setup. For each [`Symptom`], a [`Study`] goes through a library of stories, the cheapest
+//! first, and stops at the first that shows it.
+//!
+//! ```text
+//! setup ─pilot runs─▶ Cast ─plots × mishaps─▶ Scripts ─runs─▶ Answers ─▶ a shrunk story, and a Cure
+//! ```
+//!
+//! The search knows no system by name, and has no randomness. It is no proof: it only tries the stories of its library.
+//!
+//! ```
+//! use quorate_ask::{Budget, Study, Symptom};
+//! use quorate_model::{results::Engine, scenario::parse, util::at_once};
+//!
+//! let setup = parse("v=1&s=blank&repl=leader&model=3&show=time").scenario;
+//! let study = Study::new(&setup, Engine::of(&setup))?;
+//! let answer = at_once(async |pace| study.answer(Symptom::LostWrite, Budget::Any, pace).await);
+//! assert_eq!(answer.needs(), Some(Budget::OneCrash));
+//! # Ok::<(), String>(())
+//! ```
+#![no_std]
+#![forbid(unsafe_code)]
+
+extern crate alloc;
+
+mod answer;
+mod cast;
+mod cure;
+mod knobs;
+mod lag;
+mod library;
+mod mishap;
+mod plot;
+mod risk;
+mod rule;
+mod script;
+mod shrink;
+mod signs;
+mod simulator;
+mod study;
+
+pub use answer::{Answer, Doubt, Find, Takes, Verdict};
+pub use cast::{Calm, Cast};
+pub use cure::{Cure, is_cure};
+pub use knobs::{as_written, is_accepted, retuned};
+pub use mishap::Fault;
+pub use quorate_model::scenario::{Budget, Never, Symptom};
+pub use risk::{Risk, budget_of, risk};
+pub use rule::Rule;
+pub use shrink::Story;
+pub use study::Study;
+
+const MS: u64 = 1_000_000;
+const SECOND: u64 = 1_000 * MS;

@@ -1,0 +1,338 @@
+//! All stories, as plots crossed with mishaps. They come in the order of their budgets, so the first find is the cheapest.
+
+use crate::{
+    Budget, Cast, Fault, MS, SECOND,
+    Symptom::{
+        self, AppliedTwice, DeletedReturns, FailedYetSaved, LostWrite, OldRead, Overwritten, OwnWrite,
+        ReadsStop, TwoWriters, WritesStop,
+    },
+    lag::{Lags, Weather},
+    mishap::{Mishap, Stop},
+    plot::{OneRequest, Plot, SOON_NS, Takeover, TwoClients},
+    script::{ANN, BEN, Request, once_each, outermost, peers, without},
+};
+use alloc::{format, vec, vec::Vec};
+use quorate_model::{
+    scenario::{Family, Scenario, Verb, key},
+    sim::Peer,
+    util::NodeId,
+};
+
+const OF_WRITE: &[Symptom] = &[LostWrite, OldRead, OwnWrite, FailedYetSaved, AppliedTwice];
+const OF_DELETE: &[Symptom] = &[DeletedReturns];
+const OF_RACE: &[Symptom] = &[Overwritten, TwoWriters, LostWrite];
+const OF_CLOCK: &[Symptom] = &[LostWrite, OldRead, OwnWrite];
+const OF_NO_ANSWER: &[Symptom] = &[FailedYetSaved, AppliedTwice];
+const STOPS: [Stop; 2] = [Mishap::crash, Mishap::power_loss];
+/// A clock that drifts by this many millionths runs at half the speed.
+const HALF_SPEED_PPM: i32 = -500_000;
+/// Tombstones that last longer are never dropped in practice.
+const YEAR_NS: u64 = 365 * 86_400 * SECOND;
+/// More nodes than these only fail as a majority, or all at once.
+const MOST_TOGETHER: usize = 5;
+
+pub(crate) struct Entry {
+    pub(crate) budget: Budget,
+    /// The symptoms that it can show.
+    pub(crate) shows: &'static [Symptom],
+    pub(crate) plot: Plot,
+}
+
+pub(crate) fn entries(setup: &Scenario, cast: &Cast, within: Budget) -> Vec<Entry> {
+    type Shelf = fn(&mut Library<'_>);
+    let shelves: [(Budget, Shelf); 5] = [
+        (Budget::NoFailure, |library| library.no_failure()),
+        (Budget::OneCrash, |library| library.one_crash()),
+        (Budget::OneFailure, |library| library.one_failure()),
+        (Budget::TwoFailures, |library| library.two_failures()),
+        (Budget::Any, |library| library.more_failures()),
+    ];
+    let lags = Lags::new(setup, cast);
+    let mut library = Library { setup, cast, lags: &lags, budget: Budget::NoFailure, entries: Vec::new() };
+    for (budget, fill) in shelves.into_iter().filter(|(budget, _)| *budget <= within) {
+        library.budget = budget;
+        fill(&mut library);
+    }
+    library.entries
+}
+
+struct Library<'a> {
+    setup: &'a Scenario,
+    cast: &'a Cast,
+    lags: &'a Lags,
+    /// The budget of the entries that are being added.
+    budget: Budget,
+    entries: Vec<Entry>,
+}
+
+fn hit_by(after: Mishap) -> OneRequest {
+    OneRequest { after, ..OneRequest::default() }
+}
+
+fn following(before: Mishap, head_start_ns: u64) -> OneRequest {
+    OneRequest { before, head_start_ns, ..OneRequest::default() }
+}
+
+impl Library<'_> {
+    fn add(&mut self, shows: &'static [Symptom], plot: Plot) {
+        self.entries.push(Entry { budget: self.budget, shows, plot });
+    }
+
+    fn write(&mut self, plot: OneRequest) {
+        self.add(OF_WRITE, Plot::OneRequest(plot));
+    }
+
+    fn delete(&mut self, plot: OneRequest) {
+        self.add(OF_DELETE, Plot::OneRequest(OneRequest { is_delete: true, ..plot }));
+    }
+
+    fn write_and_delete(&mut self, plot: OneRequest) {
+        self.write(plot.clone());
+        self.delete(plot);
+    }
+
+    fn outage(&mut self, mishap: Mishap) {
+        self.add(&[WritesStop, ReadsStop], Plot::Outage(mishap));
+    }
+
+    fn takeovers(&mut self, mishap: &Mishap, weather: &Weather) {
+        let variants: [(&[Symptom], _, _); 3] = [
+            (OF_RACE, BEN, Request::Write(3)),
+            (&[OldRead], BEN, Request::Read),
+            (&[OwnWrite], ANN, Request::Read),
+        ];
+        for (shows, writer, request) in variants {
+            self.add(
+                shows,
+                Plot::Takeover(Takeover {
+                    mishap: mishap.clone(),
+                    weather: weather.clone(),
+                    writer,
+                    request,
+                }),
+            );
+        }
+    }
+
+    /// A node stays down until it is replaced, or is back before anybody notices.
+    fn downtimes(&self) -> [Option<u64>; 2] {
+        let brief_ns = self.cast.calm.failover_ns.map_or(SECOND, |ns| (ns / 4).clamp(MS, SECOND));
+        [None, Some(brief_ns.next_multiple_of(MS))]
+    }
+
+    /// A request comes before anybody has noticed a failure, or after everybody has.
+    const fn head_starts(&self) -> [u64; 2] {
+        [SOON_NS, self.cast.settle_ns]
+    }
+
+    /// The groups that a split takes away: the first node, half of all nodes, and each place.
+    fn minorities(&self) -> Vec<Vec<NodeId>> {
+        let Cast { nodes, copies, places, has_monitor, .. } = self.cast;
+        let half = once_each(copies.iter().chain(nodes).copied())[..nodes.len() / 2].to_vec();
+        let all_but_one = (*has_monitor && copies.len() > 2).then(|| copies[..copies.len() - 1].to_vec());
+        let groups =
+            [vec![self.cast.first()], half].into_iter().chain(all_but_one).chain(places.iter().cloned());
+        once_each(groups.filter(|group| (1..nodes.len()).contains(&group.len())))
+    }
+
+    fn no_failure(&mut self) {
+        let (cast, lags) = (self.cast, self.lags);
+        self.outage(Mishap::default());
+        for weather in &lags.all {
+            self.write(OneRequest { weather: weather.clone(), ..OneRequest::default() });
+        }
+        let races = [(OF_RACE, Request::Write(2), 0), (OF_DELETE, Request::Delete, cast.trip_ns + MS)];
+        for (shows, request, gap_ns) in races {
+            for weather in [Weather::default(), lags.late.clone()] {
+                self.add(
+                    shows,
+                    Plot::TwoClients(TwoClients { request, gap_ns, mishap: Mishap::default(), weather }),
+                );
+            }
+        }
+        let late = Verb::Delay(Peer::Node(cast.first()), Peer::Client(ANN), cast.timeout_ns + SECOND / 2, 1);
+        self.add(OF_NO_ANSWER, Plot::NoAnswer(Mishap::of(Fault::LateAnswer, late)));
+    }
+
+    fn one_crash(&mut self) {
+        self.one_node_stops(Mishap::crash);
+        let grace_ns = self.setup.modes()[0].quorum.grace_ns;
+        let has_tombstones =
+            self.setup.experiment().traits().family == Family::Leaderless && grace_ns < YEAR_NS;
+        if let Some(last) = self.cast.followers().last().filter(|_| has_tombstones) {
+            // Days can't be simulated, so this story shortens them.
+            let is_short = grace_ns < self.cast.settle_ns / 2;
+            let shorter: &[_] = if is_short { &[] } else { &[(key::GRACE, "1s"), (key::HINT, "1s")] };
+            let weather = Weather::of_settings(shorter);
+            self.delete(OneRequest { weather, ..following(Mishap::long_outage(*last), SOON_NS) });
+        }
+    }
+
+    fn one_node_stops(&mut self, stop: Stop) {
+        /// The instants of a write at which the first node stops, in per cent of its time.
+        const MOMENTS: [u64; 4] = [25, 45, 65, 85];
+        let (cast, lags, downtimes @ [_, brief]) = (self.cast, self.lags, self.downtimes());
+        let (first, followers) = (hit_by(stop(&[cast.first()])), cast.followers());
+        for node in [cast.first()].into_iter().chain(outermost(followers)) {
+            self.outage(stop(&[node]));
+        }
+        let causes =
+            [(Weather::default(), &[][..]), (lags.late.clone(), &[]), (Weather::default(), followers)];
+        for (weather, unsent) in causes {
+            for downtime_ns in downtimes {
+                let (weather, unsent) = (weather.clone(), unsent.into());
+                self.write_and_delete(OneRequest { weather, unsent, downtime_ns, ..first.clone() });
+            }
+        }
+        let write_ns = cast.calm.write_ns.unwrap_or(cast.trip_ns);
+        for moment_ns in once_each(MOMENTS.map(|percent| (write_ns * percent / 100).next_multiple_of(MS / 2)))
+        {
+            for downtime_ns in downtimes {
+                self.write(OneRequest { moment_ns: Some(moment_ns), downtime_ns, ..first.clone() });
+            }
+        }
+        for node in outermost(followers) {
+            for head_start_ns in self.head_starts() {
+                self.write_and_delete(following(stop(&[node]), head_start_ns));
+            }
+        }
+        if cast.has_leader {
+            let (moment_ns, weather) = (Some(write_ns.saturating_sub(MS / 2)), lags.late.clone());
+            self.write(OneRequest { moment_ns, weather, downtime_ns: brief, is_busy: true, ..first });
+        }
+        if let Some(last) = followers.last() {
+            self.write(OneRequest { downtime_ns: brief, ..hit_by(stop(&[*last])) });
+        }
+        if let [second, _, ..] = followers {
+            self.write(OneRequest { weather: lags.one_link.clone(), ..following(stop(&[*second]), SOON_NS) });
+        }
+    }
+
+    fn one_failure(&mut self) {
+        let cast = self.cast;
+        self.splits();
+        let deaf = Verb::Cut(peers(&cast.nodes), vec![Peer::Client(ANN)], true);
+        self.add(OF_NO_ANSWER, Plot::NoAnswer(Mishap::of(Fault::Split, deaf)));
+        self.one_node_stops(Mishap::power_loss);
+        for whose in [Peer::Client(ANN), Peer::Node(cast.first())] {
+            for (shows, request) in [(OF_CLOCK, Request::Write(2)), (OF_DELETE, Request::Delete)] {
+                let (mishap, weather) = (Mishap::wrong_clock(whose), Weather::default());
+                self.add(shows, Plot::TwoClients(TwoClients { request, gap_ns: SECOND, mishap, weather }));
+            }
+        }
+    }
+
+    fn splits(&mut self) {
+        let (cast, first) = (self.cast, [self.cast.first()]);
+        let has_followers = !cast.followers().is_empty();
+        let mut splits: Vec<Mishap> =
+            self.minorities().iter().map(|group| Mishap::isolation(group, cast)).collect();
+        if cast.has_monitor && has_followers {
+            splits.push(Mishap::cut(&first, peers(&without(&cast.nodes, &first))));
+            splits.push(Mishap::cut(&first, vec![Peer::Monitor]));
+            self.outage(Mishap { nodes: Vec::new(), ..Mishap::cut(&cast.nodes, vec![Peer::Monitor]) });
+        }
+        for split in &splits {
+            self.outage(split.clone());
+            for head_start_ns in self.head_starts() {
+                self.write_and_delete(following(split.clone(), head_start_ns));
+            }
+        }
+        for node in outermost(cast.followers()) {
+            self.outage(Mishap::isolation(&[node], cast));
+            self.write_and_delete(following(Mishap::isolation(&[node], cast), SOON_NS));
+        }
+        splits.retain(|split| split.nodes.contains(&cast.first()));
+        if cast.has_leader && has_followers {
+            splits.extend([Mishap::silence(cast.first(), cast), Mishap::pause(cast.first(), cast.settle_ns)]);
+        }
+        for mishap in &splits {
+            self.takeovers(mishap, &Weather::default());
+        }
+    }
+
+    /// The copies that have the write fail together, or one misses the write and another then fails.
+    fn two_failures(&mut self) {
+        let (cast, [_, brief]) = (self.cast, self.downtimes());
+        let (first, followers) = ([cast.first()], cast.followers());
+        if followers.is_empty() {
+            return;
+        }
+        self.together(2);
+        for group in self.minorities() {
+            for node in outermost(&without(&cast.copies, &group)) {
+                self.outage(Mishap::isolation(&group, cast).and(Mishap::crash(&[node])));
+            }
+        }
+        if cast.has_leader {
+            // A lease ends too late on a slow clock.
+            let drift = Weather::of_settings(&[(key::DRIFT, &format!("{}.{HALF_SPEED_PPM}", cast.first()))]);
+            let slow_clock = Mishap { faults: vec![Fault::WrongClock], ..Mishap::default() };
+            self.takeovers(&Mishap::isolation(&first, cast).and(slow_clock), &drift);
+        }
+        let singles = outermost(followers).into_iter().map(|node| vec![node]);
+        for missing in once_each(singles.chain([followers.to_vec()])) {
+            self.in_turn(&missing, &first);
+        }
+        for node in outermost(followers) {
+            let other = without(followers, &[node]).first().copied().unwrap_or(cast.first());
+            for stop in STOPS {
+                let plot = following(Mishap::isolation(&[node], cast), SOON_NS);
+                self.write(OneRequest { after: stop(&[other]), downtime_ns: brief, ..plot });
+            }
+        }
+        if let [.., one, other] = followers {
+            self.write_and_delete(following(Mishap::crash(&[*one, *other]), cast.settle_ns));
+        }
+    }
+
+    fn more_failures(&mut self) {
+        let Cast { nodes, copies, .. } = self.cast;
+        let counts = (3..=MOST_TOGETHER).chain([copies.len().div_ceil(2), copies.len() / 2 + 1]);
+        for count in once_each(counts).into_iter().filter(|count| (3..copies.len()).contains(count)) {
+            self.together(count);
+        }
+        for stop in STOPS.into_iter().rev() {
+            self.write_and_delete(OneRequest { downtime_ns: Some(SECOND), ..hit_by(stop(nodes)) });
+        }
+        self.outage(Mishap::crash(copies));
+        self.outage(Mishap::crash(nodes));
+        if let [_, _, .., last] = copies[..] {
+            self.in_turn(&[last], &without(copies, &[last]));
+            self.in_turn(&copies[1..], &copies[..1]);
+        }
+    }
+
+    /// The first copies get a write, and stop before the others have it.
+    fn together(&mut self, count: usize) {
+        let copies = &self.cast.copies;
+        let (holders, others) = copies.split_at(count);
+        self.outage(Mishap::crash(holders));
+        self.outage(Mishap::crash(&copies[copies.len() - count..]));
+        for stop in STOPS {
+            for downtime_ns in self.downtimes() {
+                self.write_and_delete(OneRequest {
+                    unsent: others.into(),
+                    downtime_ns,
+                    ..hit_by(stop(holders))
+                });
+            }
+        }
+    }
+
+    /// Some copies miss a write. Then others stop, and the first ones are back.
+    fn in_turn(&mut self, missing: &[NodeId], failing: &[NodeId]) {
+        let may_crash = self.budget == Budget::Any || missing.len() == 1;
+        let crash = may_crash.then(|| Mishap::crash(missing));
+        for before in crash.into_iter().chain([Mishap::isolation(missing, self.cast)]) {
+            for head_start_ns in self.head_starts() {
+                for stop in STOPS {
+                    self.write_and_delete(OneRequest {
+                        after: stop(failing),
+                        ..following(before.clone(), head_start_ns)
+                    });
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,121 @@
+//! The failures of a story: how each starts, and how it is repaired.
+
+use crate::{
+    Cast, SECOND,
+    script::{peers, without},
+};
+use alloc::{vec, vec::Vec};
+use quorate_model::{
+    scenario::Verb,
+    sim::Peer,
+    util::{NodeId, Unit},
+};
+
+/// A wrong clock is this far behind.
+const SKEW_NS: i64 = -5 * SECOND.cast_signed();
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fault {
+    Crash,
+    /// A crash that lasts longer than tombstones do.
+    LongOutage,
+    PowerLoss,
+    Split,
+    Pause,
+    WrongClock,
+    /// It is no failure, and neither is lag.
+    LateAnswer,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Mishap {
+    pub(crate) faults: Vec<Fault>,
+    /// The nodes that it hits. For a split, those on its small side.
+    pub(crate) nodes: Vec<NodeId>,
+    /// The nodes that can't answer anybody meanwhile.
+    pub(crate) down: Vec<NodeId>,
+    pub(crate) start: Vec<Verb>,
+    pub(crate) repair: Vec<Verb>,
+}
+
+/// A way to stop nodes.
+pub(crate) type Stop = fn(&[NodeId]) -> Mishap;
+
+impl Mishap {
+    fn stop(nodes: &[NodeId], fault: Fault, verb: fn(Unit) -> Verb) -> Self {
+        let units = || nodes.iter().copied().map(Unit::Node);
+        Mishap {
+            faults: vec![fault; nodes.len()],
+            nodes: nodes.into(),
+            down: nodes.into(),
+            start: units().map(verb).collect(),
+            repair: units().map(Verb::Up).collect(),
+        }
+    }
+
+    pub(crate) fn crash(nodes: &[NodeId]) -> Self {
+        Mishap::stop(nodes, Fault::Crash, Verb::Kill)
+    }
+
+    pub(crate) fn long_outage(node: NodeId) -> Self {
+        Mishap::stop(&[node], Fault::LongOutage, Verb::Kill)
+    }
+
+    pub(crate) fn power_loss(nodes: &[NodeId]) -> Self {
+        Mishap::stop(nodes, Fault::PowerLoss, Verb::Crash)
+    }
+
+    pub(crate) fn pause(node: NodeId, length_ns: u64) -> Self {
+        Mishap {
+            nodes: vec![node],
+            down: vec![node],
+            ..Mishap::of(Fault::Pause, Verb::Pause(node, Some(length_ns)))
+        }
+    }
+
+    pub(crate) fn wrong_clock(whose: Peer) -> Self {
+        Mishap::of(Fault::WrongClock, Verb::Skew(whose, SKEW_NS))
+    }
+
+    /// One event, which needs no repair.
+    pub(crate) fn of(fault: Fault, start: Verb) -> Self {
+        Mishap { faults: vec![fault], start: vec![start], ..Mishap::default() }
+    }
+
+    pub(crate) fn cut(nodes: &[NodeId], others: Vec<Peer>) -> Self {
+        Mishap::split(nodes, Verb::Cut(peers(nodes), others, false))
+    }
+
+    /// The nodes reach neither the other nodes nor the monitor. Clients reach everybody.
+    pub(crate) fn isolation(nodes: &[NodeId], cast: &Cast) -> Self {
+        Mishap::cut(nodes, outsiders(nodes, cast))
+    }
+
+    /// The node still hears the others, but they don't hear it.
+    pub(crate) fn silence(node: NodeId, cast: &Cast) -> Self {
+        Mishap::split(&[node], Verb::Cut(peers(&[node]), outsiders(&[node], cast), true))
+    }
+
+    fn split(nodes: &[NodeId], cut: Verb) -> Self {
+        Mishap { nodes: nodes.into(), repair: vec![Verb::Heal(None)], ..Mishap::of(Fault::Split, cut) }
+    }
+
+    pub(crate) fn and(mut self, other: Mishap) -> Self {
+        self.faults.extend(other.faults);
+        self.nodes.extend(other.nodes);
+        self.down.extend(other.down);
+        self.start.extend(other.start);
+        self.repair.extend(other.repair);
+        self
+    }
+
+    pub(crate) const fn is_nothing(&self) -> bool {
+        self.faults.is_empty()
+    }
+}
+
+fn outsiders(nodes: &[NodeId], cast: &Cast) -> Vec<Peer> {
+    let mut others = peers(&without(&cast.nodes, nodes));
+    others.extend(cast.has_monitor.then_some(Peer::Monitor));
+    others
+}

@@ -1,0 +1,281 @@
+//! The five plots: who asks what, and when. A step can wait for something in the run so far, such as an "ok" or a new leader.
+
+use crate::{
+    Cast, Fault, MS, SECOND,
+    cast::node,
+    lag::Weather,
+    mishap::Mishap,
+    script::{ANN, BEN, Request, Role, Script, once_each, outermost, without},
+    simulator::Simulator,
+};
+use alloc::vec::Vec;
+use core::cell::RefCell;
+use quorate_model::{
+    scenario::Verb,
+    sim::Peer,
+    trace::EventKind,
+    util::{ClientId, NodeId},
+};
+
+/// The time between a failure and a request that comes before anybody has noticed.
+pub(crate) const SOON_NS: u64 = 100 * MS;
+/// Keeps a request off the ticks of round timers.
+const OFFBEAT_NS: u64 = 10 * MS;
+
+const LONGEST_PATIENCE_NS: u64 = 130 * SECOND;
+
+#[derive(Clone, Debug)]
+pub(crate) enum Plot {
+    OneRequest(OneRequest),
+    Takeover(Takeover),
+    /// Ann's write arrives, but the answer doesn't, or comes too late. In the end she gives up.
+    NoAnswer(Mishap),
+    /// A failure lasts. When every timeout has passed, Ann tries each node that runs.
+    Outage(Mishap),
+    TwoClients(TwoClients),
+}
+
+/// Ann sends one request, and failures come before it or hit it.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct OneRequest {
+    pub(crate) is_delete: bool,
+    pub(crate) weather: Weather,
+    pub(crate) before: Mishap,
+    /// The time between `before` and the request.
+    pub(crate) head_start_ns: u64,
+    pub(crate) after: Mishap,
+    /// `after` comes this long into the request. By default it comes just after the "ok".
+    pub(crate) moment_ns: Option<u64>,
+    /// The first node stops before it has sent the request on to these nodes.
+    pub(crate) unsent: Vec<NodeId>,
+    /// The repair comes this soon. By default it waits for all timeouts.
+    pub(crate) downtime_ns: Option<u64>,
+    /// Other writes keep the disk busy.
+    pub(crate) is_busy: bool,
+}
+
+/// The leader is cut off or frozen, and lives on. Just after the next one takes over, a client writes there, and Ann asks the old one.
+#[derive(Clone, Debug)]
+pub(crate) struct Takeover {
+    pub(crate) mishap: Mishap,
+    pub(crate) weather: Weather,
+    pub(crate) writer: ClientId,
+    pub(crate) request: Request,
+}
+
+/// Ben writes through one node, and then Ann changes the key through another.
+#[derive(Clone, Debug)]
+pub(crate) struct TwoClients {
+    pub(crate) request: Request,
+    pub(crate) gap_ns: u64,
+    pub(crate) mishap: Mishap,
+    pub(crate) weather: Weather,
+}
+
+impl Plot {
+    pub(crate) fn faults(&self) -> Vec<Fault> {
+        match self {
+            Plot::OneRequest(plot) => [&plot.before.faults[..], &plot.after.faults].concat(),
+            Plot::Takeover(Takeover { mishap, .. })
+            | Plot::TwoClients(TwoClients { mishap, .. })
+            | Plot::NoAnswer(mishap)
+            | Plot::Outage(mishap) => mishap.faults.clone(),
+        }
+    }
+}
+
+/// Turns plots into scripts.
+pub(crate) struct Author<'a> {
+    cast: &'a Cast,
+    simulator: &'a Simulator,
+    /// Many stories begin alike. These beginnings have been run, each with the time of its last "ok".
+    pilots: RefCell<Vec<(Script, Option<u64>)>>,
+}
+
+impl<'a> Author<'a> {
+    pub(crate) const fn new(cast: &'a Cast, simulator: &'a Simulator) -> Self {
+        Author { cast, simulator, pilots: RefCell::new(Vec::new()) }
+    }
+
+    /// `None` if the setup doesn't let the plot happen, as when nobody takes over.
+    pub(crate) fn write(&self, plot: &Plot) -> Option<Script> {
+        match plot {
+            Plot::OneRequest(plot) => self.one_request(plot),
+            Plot::Takeover(plot) => self.takeover(plot),
+            Plot::NoAnswer(mishap) => Some(self.no_answer(mishap)),
+            Plot::Outage(mishap) => Some(self.outage(mishap)),
+            Plot::TwoClients(plot) => Some(self.two_clients(plot)),
+        }
+    }
+
+    /// The first whole millisecond after the last request of a script has its "ok".
+    fn acknowledged_ns(&self, script: &Script) -> Option<u64> {
+        if let Some((_, known)) = self.pilots.borrow().iter().find(|(pilot, _)| pilot == script) {
+            return *known;
+        }
+        let last_request =
+            |span_ns| self.simulator.trace(&script.until(script.last_ns() + span_ns)).ok()?.operations.pop();
+        let request = last_request(SECOND)
+            .filter(|request| request.end_ns.is_some())
+            .or_else(|| last_request(self.cast.settle_ns));
+        let acknowledged_ns =
+            request.and_then(|request| request.done_ns()).map(|ns| (ns + 1).next_multiple_of(MS));
+        self.pilots.borrow_mut().push((script.clone(), acknowledged_ns));
+        acknowledged_ns
+    }
+
+    fn one_request(&self, plot: &OneRequest) -> Option<Script> {
+        let (cast, OneRequest { before, after, .. }) = (self.cast, plot);
+        let (mut script, first) = (cast.opening(), cast.first());
+        let begin_ns = cast.trouble_ns() + plot.head_start_ns + OFFBEAT_NS;
+        plot.weather.add_to(&mut script, cast.trouble_ns());
+        script.add(cast.trouble_ns(), Role::Fault, before.start.iter().cloned());
+        if plot.is_busy {
+            script.add(
+                begin_ns - MS / 2,
+                Role::Other,
+                [3, 4].map(|value| Request::Write(value).by(BEN, None)),
+            );
+        }
+        let lose_next = |node: &NodeId| Verb::Lose(Peer::Node(first), Peer::Node(*node), 1);
+        script.add(begin_ns, Role::Lag, plot.unsent.iter().map(lose_next));
+        let request = if plot.is_delete { Request::Delete } else { Request::Write(2) };
+        script.add(begin_ns, Role::Subject, [request.by(ANN, cast.door(first))]);
+        let hit_ns = match plot.moment_ns.map(|ns| begin_ns + ns).or_else(|| self.acknowledged_ns(&script)) {
+            // A message can only die with its sender if that stops soon.
+            Some(ns) if !plot.unsent.is_empty() && ns - begin_ns > cast.lag_ns + cast.trip_ns => return None,
+            Some(ns) => ns,
+            None if after.is_nothing() => begin_ns + cast.trip_ns,
+            None => return None,
+        };
+        Some(self.aftermath(plot, script, hit_ns))
+    }
+
+    /// Reads before, during and after the repair.
+    fn aftermath(&self, plot: &OneRequest, mut script: Script, hit_ns: u64) -> Script {
+        let (cast, OneRequest { before, after, .. }) = (self.cast, plot);
+        let look = |script: &mut Script, at_ns: u64, nodes: &[NodeId]| {
+            let reads =
+                nodes.iter().flat_map(|node| [BEN, ANN].map(|client| Request::Read.by(client, Some(*node))));
+            script.add(at_ns, Role::Other, reads.filter(|_| !plot.is_delete));
+        };
+        let running = without(cast.followers(), &after.down);
+        let (last, mut now_ns) = if after.is_nothing() { (before, hit_ns) } else { (after, hit_ns + MS) };
+        if after.is_nothing() {
+            look(&mut script, now_ns + MS, &outermost(&without(&running, &before.down)));
+        } else {
+            script.add(hit_ns, Role::Fault, after.start.iter().cloned());
+            script.add(now_ns, Role::Repair, before.repair.iter().cloned());
+            // Without the crash, these messages would have been sent, so such a read would blame the wrong thing.
+            if plot.unsent.is_empty() {
+                look(&mut script, now_ns + MS, &outermost(&running));
+            }
+        }
+        if last.is_nothing() {
+            return cast.close(script, (hit_ns + SECOND + 4 * cast.lag_ns).next_multiple_of(SECOND));
+        }
+        if let Some(downtime_ns) = plot.downtime_ns {
+            now_ns = hit_ns + downtime_ns;
+        } else {
+            now_ns = (hit_ns + cast.settle_ns).next_multiple_of(SECOND);
+            look(&mut script, now_ns, &outermost(&running));
+            now_ns += SECOND;
+        }
+        script.add(now_ns, Role::Repair, last.repair.iter().cloned());
+        let repaired = last.nodes.iter().filter(|node| cast.copies.contains(node)).take(2);
+        look(&mut script, now_ns + MS, &once_each(repaired.chain(cast.nodes.last()).copied()));
+        cast.close(script, (now_ns + cast.settle_ns).next_multiple_of(SECOND))
+    }
+
+    /// The next leader, and when it takes over. Without a leader, any node on the other side can take writes.
+    fn successor(&self, script: &Script, mishap: &Mishap) -> Option<(u64, NodeId)> {
+        let (cast, others) = (self.cast, without(&self.cast.copies, &mishap.nodes));
+        let end_ns = cast.trouble_ns() + cast.settle_ns;
+        if !cast.has_leader {
+            return Some((end_ns, *others.last()?));
+        }
+        let trace = self.simulator.trace(&script.until(end_ns)).ok()?;
+        let later = trace.events.iter().filter(|event| event.at_ns > cast.trouble_ns());
+        let mut leads = later.filter(|event| matches!(event.what, EventKind::Leads { .. }));
+        leads.find_map(|event| {
+            Some((event.at_ns, node(&trace, event.actor).filter(|id| others.contains(id))?))
+        })
+    }
+
+    fn takeover(&self, Takeover { mishap, weather, writer, request }: &Takeover) -> Option<Script> {
+        let (cast, mut script) = (self.cast, self.cast.opening());
+        weather.add_to(&mut script, cast.trouble_ns());
+        script.add(cast.trouble_ns(), Role::Fault, mishap.start.iter().cloned());
+        let (takeover_ns, successor) = self.successor(&script, mishap)?;
+        let pin = |client, node| cast.has_leader.then_some(Verb::Pin(client, node));
+        script.add(takeover_ns.next_multiple_of(OFFBEAT_NS), Role::Other, pin(*writer, successor));
+        let with_write = |wait_ns: u64| {
+            let mut script = script.clone();
+            let at_ns = (takeover_ns + wait_ns).next_multiple_of(OFFBEAT_NS);
+            script.add(at_ns, Role::Other, [Request::Write(2).by(*writer, Some(successor))]);
+            Some((self.acknowledged_ns(&script)?, script))
+        };
+        // A new leader may need a moment before it takes writes.
+        let (mut now_ns, mut script) =
+            [2 * cast.trip_ns, SECOND, cast.settle_ns / 4].into_iter().find_map(with_write)?;
+        if mishap.faults == [Fault::Pause] {
+            // The request waits at the frozen node, which finds it before any news of its successor.
+            now_ns = now_ns.max(cast.trouble_ns() + cast.settle_ns - OFFBEAT_NS - cast.trip_ns);
+        }
+        script.add(now_ns, Role::Other, pin(ANN, cast.first()));
+        script.add(now_ns, Role::Subject, [request.by(ANN, Some(cast.first()))]);
+        let repair_ns = (self.acknowledged_ns(&script).unwrap_or(now_ns) + SECOND).next_multiple_of(SECOND);
+        script.add(repair_ns, Role::Repair, mishap.repair.iter().cloned());
+        Some(cast.close(script, repair_ns + cast.settle_ns))
+    }
+
+    fn no_answer(&self, mishap: &Mishap) -> Script {
+        let (cast, mut script) = (self.cast, Script::default());
+        let begin_ns = cast.trouble_ns() + OFFBEAT_NS;
+        let experiment = self.simulator.setup.experiment();
+        let tries = u64::from(experiment.retries()) + 1;
+        // A client that would try for longer is cancelled, as soon as it has had its second try.
+        let patience_ns = Some(tries * (cast.timeout_ns + experiment.retry_wait_ns()))
+            .filter(|ns| *ns <= LONGEST_PATIENCE_NS);
+        let end_ns = (begin_ns + patience_ns.unwrap_or(0).max(2 * cast.timeout_ns) + 2 * SECOND)
+            .next_multiple_of(SECOND);
+        script.add(begin_ns, Role::Fault, mishap.start.iter().cloned());
+        script.add(begin_ns, Role::Subject, [Request::Write(2).by(ANN, cast.door(cast.first()))]);
+        script.add(end_ns, Role::Other, [Verb::Cancel(ANN)]);
+        cast.close(script, end_ns + SECOND)
+    }
+
+    fn outage(&self, mishap: &Mishap) -> Script {
+        const MOST_DOORS: usize = 4;
+        let (cast, mut script) = (self.cast, self.cast.opening());
+        script.add(cast.trouble_ns(), Role::Fault, mishap.start.iter().cloned());
+        let running = without(&cast.nodes, &mishap.down);
+        let choices = [without(&cast.copies, &mishap.nodes), without(&running, &mishap.nodes), running];
+        let mut doors = once_each(choices.iter().flat_map(|nodes| outermost(nodes)).chain([cast.first()]));
+        doors.truncate(MOST_DOORS);
+        let reads = doors.iter().map(|door| Request::Read.by(ANN, Some(*door)));
+        let writes = (2..).zip(&doors).map(|(value, door)| Request::Write(value).by(ANN, Some(*door)));
+        let mut at_ns = cast.trouble_ns() + if mishap.is_nothing() { 0 } else { 2 * cast.settle_ns };
+        for probe in reads.chain(writes) {
+            script.add(at_ns, Role::Probe, [probe]);
+            at_ns += 10 * cast.trip_ns;
+        }
+        script.until(at_ns + cast.timeout_ns.min(cast.settle_ns) + SECOND)
+    }
+
+    fn two_clients(&self, TwoClients { request, gap_ns, mishap, weather }: &TwoClients) -> Script {
+        let (cast, mut script) = (self.cast, Script::default());
+        let (begin_ns, far_node) = (cast.trouble_ns(), cast.copies.last().copied());
+        script.add(0, Role::Fault, mishap.start.iter().cloned());
+        weather.add_to(&mut script, cast.start_ns);
+        script.add(
+            begin_ns,
+            Role::Opening,
+            [Request::Write(1).by(BEN, far_node.filter(|_| !cast.has_leader))],
+        );
+        script.add(begin_ns + gap_ns, Role::Subject, [request.by(ANN, cast.door(cast.first()))]);
+        let end_ns = (begin_ns + gap_ns + 2 * SECOND).next_multiple_of(SECOND);
+        script.add(end_ns, Role::Other, [Request::Read.by(ANN, None)]);
+        cast.close(script, end_ns)
+    }
+}

@@ -1,0 +1,74 @@
+//! A run that passed isn't a verdict. This looks for a symptom that needs no more failures than that run has.
+
+use crate::{Budget, Story, Study, Symptom, script::once_each};
+use alloc::{boxed::Box, vec::Vec};
+use quorate_model::{
+    results::Engine,
+    scenario::{Scenario, Verb},
+    util::{Pace, Task},
+};
+
+#[derive(Clone, Debug)]
+pub struct Risk {
+    pub symptom: Symptom,
+    pub story: Story,
+}
+
+/// The failures among the events of a scenario. Lag and repairs don't count. Wrong clocks among its settings stay in every story.
+pub fn budget_of(scenario: &Scenario) -> Budget {
+    let experiment = scenario.experiment();
+    let (mut crashes, mut others) = (0, 0);
+    // A role such as "the leader" names no node yet.
+    let size = |unit| scenario.now().nodes().iter().filter(|node| node.is_in(unit)).count().max(1);
+    for line in experiment.script_lines() {
+        match line.verb {
+            Verb::Kill(unit) => crashes += size(unit),
+            Verb::Stop(_) | Verb::Upgrade(_) | Verb::Rebuild(_) => crashes += 1,
+            Verb::Crash(unit) => others += size(unit),
+            Verb::Pause(..) | Verb::Cut(..) | Verb::Split(_) | Verb::Skew(..) | Verb::Loss(_, _, 1..) => {
+                others += 1
+            }
+            _ => {}
+        }
+    }
+    match (crashes, others) {
+        (0, 0) => Budget::NoFailure,
+        (1, 0) => Budget::OneCrash,
+        (0, 1) => Budget::OneFailure,
+        _ if crashes + others == 2 => Budget::TwoFailures,
+        _ => Budget::Any,
+    }
+}
+
+/// The symptoms that the requests of a scenario ask about. A failed write can show up everywhere, so it is no news.
+fn concerns(scenario: &Scenario) -> Vec<Symptom> {
+    let verbs = || scenario.experiment().script_lines().iter().map(|line| &line.verb);
+    let is_read = |verb: &Verb| matches!(verb, Verb::Get(..));
+    let writers =
+        || verbs().filter(|verb| !is_read(verb)).filter_map(|verb| Some(verb.request_options()?.client));
+    let (has_write, has_read) = (writers().next().is_some(), verbs().any(is_read));
+    let has_two_writers = once_each(writers()).len() > 1;
+    let concerns = [
+        (Symptom::LostWrite, has_write && (has_two_writers || budget_of(scenario) > Budget::NoFailure)),
+        (Symptom::OldRead, has_write && has_read),
+        (Symptom::TwoWriters, has_two_writers),
+        (Symptom::Overwritten, has_two_writers),
+        (Symptom::DeletedReturns, verbs().any(|verb| matches!(verb, Verb::Delete(..)))),
+        (Symptom::AppliedTwice, has_write),
+        (Symptom::WritesStop, has_write),
+        (Symptom::ReadsStop, has_read),
+    ];
+    concerns.into_iter().filter_map(|(symptom, is_asked)| is_asked.then_some(symptom)).collect()
+}
+
+/// The worst symptom that the first setup of a scenario can have with as many failures. `engine` is that of its family.
+pub fn risk<'a>(scenario: &'a Scenario, engine: &'static Engine, pace: &'a Pace) -> Task<'a, Option<Risk>> {
+    Box::pin(async move {
+        let symptoms = Some(concerns(scenario)).filter(|symptoms| !symptoms.is_empty())?;
+        let study = Study::new(scenario, engine).ok()?;
+        let answers = study.answers(&symptoms, budget_of(scenario), &|_| (), pace).await;
+        let (symptom, find) =
+            answers.iter().find_map(|answer| Some((answer.symptom, answer.find.as_ref()?)))?;
+        Some(Risk { symptom, story: study.story(symptom, find, pace).await? })
+    })
+}

@@ -1,0 +1,143 @@
+//! A story as the search builds it: steps that know why they are there.
+
+use crate::MS;
+use alloc::{
+    string::{String, ToString},
+    vec::Vec,
+};
+use quorate_model::{
+    scenario::{Edit, RequestOptions, Scenario, ScriptLine, Text, Verb, key},
+    sim::Peer,
+    trace::{Actor, OpAt, OpKind, Operation, Trace},
+    util::{ClientId, NodeId, OrderBy},
+};
+
+/// Ann sends the request that a story is about. Ben is the witness: a session may protect Ann, but not him.
+pub(crate) const ANN: ClientId = ClientId(1);
+pub(crate) const BEN: ClientId = ClientId(2);
+
+/// The purpose of a step. The checks and the shrinking go by it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Role {
+    /// The write that gives the key its old value.
+    Opening,
+    Fault,
+    Repair,
+    /// Something gets slow, or a message dies with its sender.
+    Lag,
+    /// The request that the story is about.
+    Subject,
+    /// A request after all timeouts have passed, while a failure lasts.
+    Probe,
+    /// A read after everything is repaired and has settled.
+    Final,
+    Other,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Step {
+    pub(crate) line: ScriptLine,
+    pub(crate) role: Role,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Script {
+    pub(crate) steps: Vec<Step>,
+    /// Settings of the story's own, as (key, value).
+    pub(crate) settings: Vec<(&'static str, String)>,
+    pub(crate) until_ns: u64,
+}
+
+impl Script {
+    pub(crate) fn add(&mut self, at_ns: u64, role: Role, verbs: impl IntoIterator<Item = Verb>) {
+        self.steps.extend(verbs.into_iter().map(|verb| Step { line: ScriptLine { at_ns, verb }, role }));
+    }
+
+    pub(crate) fn last_ns(&self) -> u64 {
+        self.steps.iter().map(|step| step.line.at_ns).max().unwrap_or(0)
+    }
+
+    pub(crate) fn until(&self, until_ns: u64) -> Script {
+        Script { until_ns, ..self.clone() }
+    }
+
+    pub(crate) fn has(&self, is_it: fn(&Verb) -> bool) -> bool {
+        self.steps.iter().any(|step| is_it(&step.line.verb))
+    }
+
+    /// The setup with this script in place of its own.
+    pub(crate) fn scenario(&self, setup: &Scenario) -> Option<Scenario> {
+        let mut lines: Vec<ScriptLine> = self.steps.iter().map(|step| step.line.clone()).collect();
+        lines.order_by_key(|line| line.at_ns);
+        let until = Edit::set(key::UNTIL, self.until_ns.div_ceil(MS).to_string() + "ms");
+        let mut edits = self.settings.iter().map(|(key, value)| Edit::set(key, value)).chain([until]);
+        edits.try_fold(setup.with_script(lines), |scenario, edit| scenario.with_edit(&edit).ok())
+    }
+
+    /// The requests of the steps with this role, in a run of this script.
+    pub(crate) fn requests<'a>(
+        &'a self,
+        role: Role,
+        trace: &'a Trace,
+    ) -> impl DoubleEndedIterator<Item = (OpAt, &'a Operation)> {
+        let has_role = move |request: &Operation| {
+            self.steps.iter().any(|step| step.role == role && is_sent_by(&step.line, request, trace))
+        };
+        operations(trace).filter(move |(_, request)| has_role(request))
+    }
+}
+
+pub(crate) fn operations(trace: &Trace) -> impl DoubleEndedIterator<Item = (OpAt, &Operation)> {
+    trace.operations.iter().enumerate().map(|(at, request)| (OpAt(at as u32), request))
+}
+
+pub(crate) fn is_sent_by(line: &ScriptLine, request: &Operation, trace: &Trace) -> bool {
+    let client = line.verb.request_options().and_then(|options| options.client);
+    line.at_ns == request.start_ns
+        && client.map(Actor::Client) == Some(trace.actor(request.client))
+        && matches!(line.verb, Verb::Get(..)) == (request.kind == OpKind::Get)
+}
+
+/// A request for the key `x`, the only one that stories use.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Request {
+    Read,
+    Write(usize),
+    Delete,
+}
+
+impl Request {
+    pub(crate) fn by(self, client: ClientId, node: Option<NodeId>) -> Verb {
+        let text = |word: &str| Text::new(word).expect("a letter or a number is a valid text");
+        let options = RequestOptions { level: None, client: Some(client), coordinator: node };
+        match self {
+            Request::Read => Verb::Get(text("x"), options),
+            Request::Write(value) => Verb::Put(text("x"), text(&value.to_string()), options),
+            Request::Delete => Verb::Delete(text("x"), options),
+        }
+    }
+}
+
+pub(crate) fn peers(nodes: &[NodeId]) -> Vec<Peer> {
+    nodes.iter().copied().map(Peer::Node).collect()
+}
+
+pub(crate) fn without<T: Copy + PartialEq>(all: &[T], excluded: &[T]) -> Vec<T> {
+    all.iter().copied().filter(|item| !excluded.contains(item)).collect()
+}
+
+/// Drops repetitions, and keeps the order.
+pub(crate) fn once_each<T: PartialEq>(all: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut kept = Vec::new();
+    for item in all {
+        if !kept.contains(&item) {
+            kept.push(item);
+        }
+    }
+    kept
+}
+
+/// The last node and the first. Those between them behave like one of the two.
+pub(crate) fn outermost(nodes: &[NodeId]) -> Vec<NodeId> {
+    once_each(nodes.last().into_iter().chain(nodes.first()).copied())
+}

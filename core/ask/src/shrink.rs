@@ -1,0 +1,165 @@
+//! Drops every step that a symptom doesn't need, and turns the rest into a scenario whose headline is about that symptom.
+
+use crate::{
+    Fault, Find, SECOND, Study, Symptom, Takes,
+    script::{ANN, BEN, Request, Role, Script, Step, is_sent_by},
+    signs::Sign,
+};
+use alloc::{boxed::Box, format, string::String, vec::Vec};
+use quorate_model::{
+    scenario::{Asking, Edit, Scenario, Text, Verb, key},
+    util::{Pace, Task},
+};
+
+const SHORTENED: &str = "Tombstones last for one second here, so that a short outage can outlast them.";
+
+/// A story that a reader can play.
+#[derive(Clone, Debug)]
+pub struct Story {
+    pub scenario: Scenario,
+    pub takes: Takes,
+}
+
+struct Shrinker<'a> {
+    study: &'a Study,
+    symptom: Symptom,
+    script: Script,
+    pace: &'a Pace,
+}
+
+impl Study {
+    /// `None` only if the find is that of another study.
+    pub fn story<'a>(&'a self, symptom: Symptom, find: &'a Find, pace: &'a Pace) -> Task<'a, Option<Story>> {
+        Box::pin(async move {
+            let mut shrinker = Shrinker { study: self, symptom, script: find.script.clone(), pace };
+            if symptom.is_outage() {
+                shrinker.keep_one_probe().await;
+            } else {
+                shrinker.drop_steps(&find.takes).await;
+                shrinker.let_clients_choose().await;
+                shrinker.end_sooner().await;
+            }
+            let scenario = shrinker.scenario()?;
+            let has_lag = find.takes.has_lag
+                && (!shrinker.script.settings.is_empty()
+                    || shrinker.script.steps.iter().any(|step| step.role == Role::Lag));
+            Some(Story { scenario, takes: Takes { has_lag, ..find.takes.clone() } })
+        })
+    }
+}
+
+impl Shrinker<'_> {
+    /// Takes the candidate if it still shows the symptom.
+    async fn attempt(&mut self, candidate: Script) -> bool {
+        let is_shown =
+            candidate != self.script && matches!(self.study.sign(self.symptom, &candidate), Sign::Shown(_));
+        if is_shown {
+            self.script = candidate;
+        }
+        self.study.simulator.rest(self.pace).await;
+        is_shown
+    }
+
+    /// One request stands for all that failed.
+    async fn keep_one_probe(&mut self) {
+        let wants_write = self.symptom == Symptom::WritesStop;
+        let (probes, others): (Vec<Step>, Vec<Step>) =
+            self.script.steps.iter().cloned().partition(|step| step.role == Role::Probe);
+        let at_ns = probes.first().map_or(0, |probe| probe.line.at_ns);
+        let door = probes.first().and_then(|probe| probe.line.verb.request_options()?.coordinator);
+        let request = if wants_write { Request::Write(2) } else { Request::Read };
+        for node in [door.filter(|_| !self.study.cast.has_leader), door] {
+            let mut candidate = Script {
+                steps: others.clone(),
+                ..self.script.until(self.script.until_ns.next_multiple_of(SECOND))
+            };
+            candidate.add(at_ns, Role::Probe, [request.by(ANN, node)]);
+            if self.attempt(candidate).await {
+                return;
+            }
+        }
+    }
+
+    async fn drop_steps(&mut self, takes: &Takes) {
+        if !takes.faults.contains(&Fault::WrongClock) {
+            self.attempt(Script { settings: Vec::new(), ..self.script.clone() }).await;
+        }
+        // Without the repair, these two would be mere stale reads.
+        let needs_repair = matches!(self.symptom, Symptom::DeletedReturns | Symptom::Overwritten);
+        let needs_old_value =
+            !matches!(self.symptom, Symptom::LostWrite | Symptom::FailedYetSaved | Symptom::AppliedTwice);
+        let is_optional = |step: &&Step| match step.role {
+            Role::Subject | Role::Fault => false,
+            Role::Repair => !needs_repair,
+            Role::Opening => !needs_old_value,
+            Role::Lag | Role::Probe | Role::Final | Role::Other => true,
+        };
+        let optional: Vec<Step> = self.script.steps.iter().filter(is_optional).rev().cloned().collect();
+        for step in optional {
+            let mut candidate = self.script.clone();
+            candidate.steps.retain(|other| *other != step);
+            self.attempt(candidate).await;
+        }
+    }
+
+    /// A read names its node only if that matters.
+    async fn let_clients_choose(&mut self) {
+        for at in 0..self.script.steps.len() {
+            let mut candidate = self.script.clone();
+            if let Verb::Get(_, options) = &mut candidate.steps[at].line.verb {
+                options.coordinator = None;
+                self.attempt(candidate).await;
+            }
+        }
+    }
+
+    async fn end_sooner(&mut self) {
+        let cast = &self.study.cast;
+        for span_ns in [SECOND, cast.calm.failover_ns.unwrap_or(0) + 2 * SECOND, cast.settle_ns] {
+            let until_ns = (self.script.last_ns() + span_ns).next_multiple_of(SECOND);
+            if until_ns < self.script.until_ns && self.attempt(self.script.until(until_ns)).await {
+                return;
+            }
+        }
+    }
+
+    /// The script with names for its clients, and with the line that makes the headline be about the symptom.
+    fn scenario(&self) -> Option<Scenario> {
+        let Sign::Shown(request) = self.study.sign(self.symptom, &self.script) else { return None };
+        let played = self.study.simulator.play(&self.script)?;
+        let (scenario, trace) = (&played.scenario, played.trace());
+        let lines = scenario.experiment().script_lines();
+        let clients = || lines.iter().filter_map(|line| line.verb.request_options()?.client);
+        let names =
+            [(ANN, "Ann"), (BEN, "Ben")].into_iter().filter(|(id, _)| clients().any(|used| used == *id));
+        let mut edits: Vec<Edit> = names.map(|(id, name)| Edit::set_item(key::NAMES, id, name)).collect();
+        if let Some(expected) = expectation(self.symptom).filter(|_| played.merges().is_none()) {
+            edits.push(Edit::set(key::EXPECT, expected));
+        } else {
+            let line = lines.iter().position(|line| is_sent_by(line, trace.operation(request), trace))?;
+            edits.push(Edit::set(key::FOLLOW, line + 1));
+        }
+        if self.script.settings.iter().any(|(key, _)| *key == key::GRACE) {
+            edits.push(Edit::set(key::SAY, caption(SHORTENED)));
+        }
+        let named = |scenario: Scenario, edit: &Edit| scenario.with_edit(edit).unwrap_or(scenario);
+        Some(edits.iter().fold(scenario.clone(), named).without_earlier_cluster())
+    }
+}
+
+fn caption(text: &str) -> String {
+    format!("0.{}", Text::escape(text))
+}
+
+/// The `expect` line that says the same as a symptom.
+const fn expectation(symptom: Symptom) -> Option<&'static str> {
+    match symptom {
+        Symptom::LostWrite => Some("yes.lost-write"),
+        Symptom::OldRead => Some("yes.stale-read"),
+        Symptom::OwnWrite => Some("no.read-your-writes"),
+        Symptom::TwoWriters => Some("no.one-writer"),
+        Symptom::AppliedTwice => Some("no.applied-once"),
+        Symptom::WritesStop | Symptom::ReadsStop | Symptom::FailedYetSaved => Some("yes.failed-request"),
+        Symptom::Overwritten | Symptom::DeletedReturns => None,
+    }
+}

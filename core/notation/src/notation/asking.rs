@@ -1,0 +1,234 @@
+//! The lines `what can go wrong?` and `expect never …`, and the reading of any input as that question.
+
+use super::{Fields, Reading, Remark, derived, from_text, is_text, read::split, remark::plain, written_out};
+use alloc::{format, string::String, vec::Vec};
+use quorate_model::{
+    real_systems::{ClusterSize, ConfigReport, LineEffect, SYSTEMS, SystemConfig, refusal},
+    results::Runner,
+    scenario::{Asking, Budget, Edit, Never, Scenario, Symptom, default_behaviour, key, parse},
+    util::{Named, either},
+};
+
+pub(super) const QUESTION: &str = "what can go wrong?";
+
+/// The words for a symptom after `expect never`.
+pub const fn symptom_name(symptom: Symptom) -> &'static str {
+    match symptom {
+        Symptom::LostWrite => "a lost write",
+        Symptom::OldRead => "a stale read",
+        Symptom::OwnWrite => "a missed own write",
+        Symptom::WritesStop => "stopped writes",
+        Symptom::ReadsStop => "stopped reads",
+        Symptom::TwoWriters => "two writers",
+        Symptom::Overwritten => "an overwritten write",
+        Symptom::DeletedReturns => "a deleted row back",
+        Symptom::AppliedTwice => "a write applied twice",
+        Symptom::FailedYetSaved => "a failed write saved",
+    }
+}
+
+/// The words for a budget after `with`. Without them, every story counts.
+pub const fn budget_name(budget: Budget) -> Option<&'static str> {
+    match budget {
+        Budget::NoFailure => Some("no failure"),
+        Budget::OneCrash => Some("one crash"),
+        Budget::OneFailure => Some("one failure"),
+        Budget::TwoFailures => Some("two failures"),
+        Budget::Any => None,
+    }
+}
+
+/// The whole line.
+pub fn never_line(Never { symptom, within }: Never) -> String {
+    let budget = budget_name(within).map(|name| format!(" with {name}")).unwrap_or_default();
+    format!("expect never {}{budget}", symptom_name(symptom))
+}
+
+pub(super) fn is_question(line: &str) -> bool {
+    plain(line.trim_end().trim_end_matches('?')) == QUESTION.trim_end_matches('?')
+}
+
+/// Reads the words after `expect never`. `column` is where they begin.
+pub fn read_never(words: &str, column: usize) -> Result<Never, Remark> {
+    // The article and the plural make no difference.
+    let gist = |words: &str| {
+        let words = plain(words);
+        let nouns = words.split(' ').filter(|word| !["a", "an", "any"].contains(word));
+        nouns.map(|word| word.trim_end_matches('s')).collect::<Vec<_>>().join(" ")
+    };
+    let words = plain(words.trim_end().trim_end_matches('.'));
+    let (name, budget) =
+        words.split_once(" with ").map_or((&*words, None), |(name, budget)| (name, Some(budget)));
+    let is_meant = |symptom: &Symptom| [symptom_name(*symptom), symptom.id()].map(gist).contains(&gist(name));
+    let symptom = Symptom::ALL.iter().copied().find(is_meant).ok_or_else(|| {
+        let names: Vec<&str> = Symptom::ALL.iter().copied().map(symptom_name).collect();
+        Remark::new(column, "This is not a symptom that we search for.", either(&names))
+    })?;
+    let budget = budget.map(|budget| gist(&budget.replace('1', "one").replace('2', "two")));
+    let within =
+        Budget::ALL.iter().copied().find(|within| budget_name(*within).map(gist) == budget).ok_or_else(
+            || {
+                let names: Vec<&str> = Budget::ALL.iter().copied().filter_map(budget_name).collect();
+                Remark::new(column, "This is not a number of failures that we search within.", either(&names))
+            },
+        )?;
+    Ok(Never { symptom, within })
+}
+
+/// A setup that is ready for the question.
+#[derive(Clone, Debug)]
+pub struct Question {
+    /// It [asks](Asking::asks), and may have several setups.
+    pub scenario: Scenario,
+    /// A sentence for each fact that the search needs, and that the input doesn't give.
+    pub assumed: Vec<String>,
+    /// The parts of the input that aren't simulated as they are written. The answers may not hold for them.
+    pub ignored: Vec<Ignored>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Ignored {
+    /// The line as it was written. `None` if it is about the whole input.
+    pub line: Option<String>,
+    pub message: String,
+}
+
+impl Question {
+    /// Reads a scenario text, an address or a configuration.
+    pub fn read(input: &str) -> Result<Question, Vec<Remark>> {
+        let is_address = !is_text(input) && parse(input).problems.iter().all(|problem| problem.field == "v");
+        if is_address {
+            return Ok(Question::of(&parse(input).scenario));
+        }
+        let as_text = Question::of_text(input);
+        // A line of a configuration can also be a setting of ours, but only a text names its system in this way.
+        let is_ours = |line: &&str| {
+            ["system", "replication", "expect"].into_iter().any(|word| starts_with_word(line, word))
+        };
+        if split(input).iter().any(is_ours)
+            || as_text.as_ref().is_ok_and(|question| question.ignored.is_empty())
+        {
+            return as_text;
+        }
+        Question::of_config(input).unwrap_or(as_text)
+    }
+
+    /// The question about a scenario, with the layout and the clients that a text would give it.
+    pub fn of(scenario: &Scenario) -> Question {
+        let scenario = written_out(scenario).opened();
+        let mut fields = Fields::of(&Question::asking(&scenario));
+        // The layout of a cluster at rest isn't that of a run. An address that already has events keeps its own.
+        if !scenario.is_played() {
+            let implied = derived(&scenario, false);
+            fields.0.retain(|(key, value)| {
+                !implied.iter().any(|own| (own.0, &own.1) == (key, value)) && key != key::SHOW
+            });
+        }
+        if scenario.experiment().script_lines().is_empty() && scenario.preset().is_blank() {
+            for (key, value) in derived(&fields.parse().scenario, false) {
+                if fields.get(key).is_none() {
+                    fields.set(key, value);
+                }
+            }
+        }
+        Question::checked(fields.parse().scenario, Vec::new(), Vec::new())
+    }
+
+    /// The same scenario with the line `what can go wrong?`, unless it asks already.
+    pub fn asking(scenario: &Scenario) -> Scenario {
+        let asking = (!scenario.asks()).then(|| scenario.with_edit(&Edit::set(key::SYMPTOM, "all")).ok());
+        asking.flatten().unwrap_or_else(|| scenario.clone())
+    }
+
+    fn of_text(text: &str) -> Result<Question, Vec<Remark>> {
+        let text = with_question(text);
+        let Reading { scenario, errors, warnings } = from_text(&text);
+        let lines = split(&text);
+        let ignored = |warning: Remark| Ignored {
+            line: lines.get(warning.line.wrapping_sub(1)).map(|line| line.trim().into()),
+            message: warning.message,
+        };
+        // Events run as before, but the question is only about the setup.
+        let is_about_setup = |ignored: &Ignored| {
+            ignored
+                .line
+                .as_ref()
+                .is_none_or(|line| !["at", "every"].into_iter().any(|word| starts_with_word(line, word)))
+        };
+        let ignored = warnings.into_iter().map(ignored).filter(is_about_setup).collect();
+        Ok(Question::checked(scenario.ok_or(errors)?, Vec::new(), ignored))
+    }
+
+    /// `None` unless the text has a setting of a system whose files we read.
+    fn of_config(text: &str) -> Option<Result<Question, Vec<Remark>>> {
+        let ConfigReport { file, size, assumed, refusal } =
+            ConfigReport::read(&[], text, &SystemConfig::new(SYSTEMS[0]), None);
+        if let Some(refusal) = refusal {
+            let error = Remark::new(
+                1,
+                refusal.reason,
+                "a scenario text, or the configuration of a system that we read",
+            );
+            return Some(Err([Remark { line: 1, ..error }].into()));
+        }
+        if file.nothing_recognised().is_some() {
+            return None;
+        }
+        let size =
+            size.filter(|size| *size != ClusterSize::USUAL).map(|size| size.address(file.chosen.system()));
+        let ([system, settings], model) = (file.chosen.address(), default_behaviour(true).id());
+        let address =
+            format!("v=1&s=blank&model={model}{}&sys={system}&set={settings}", size.unwrap_or_default());
+        let differs =
+            |effect| matches!(effect, LineEffect::Unsupported | LineEffect::Wrong | LineEffect::Unknown);
+        let ignored = file.lines.into_iter().filter(|line| differs(line.effect)).map(|line| Ignored {
+            line: Some(if line.value.is_empty() {
+                line.name
+            } else {
+                format!("{} = {}", line.name, line.value)
+            }),
+            message: line.note,
+        });
+        let mut question = Question { assumed, ..Question::of(&parse(&address).scenario) };
+        question.ignored.extend(ignored);
+        Some(Ok(question))
+    }
+
+    fn checked(scenario: Scenario, assumed: Vec<String>, mut ignored: Vec<Ignored>) -> Question {
+        let refusals = scenario.modes().iter().filter_map(|mode| refusal(mode.system.as_ref()?));
+        ignored.extend(refusals.map(|reason| Ignored { line: None, message: reason.into() }));
+        if scenario.added().is_read_loosely && ignored.is_empty() {
+            ignored.push(Ignored {
+                line: None,
+                message: "A line of the text says more than we can run.".into(),
+            });
+        }
+        Question { scenario, assumed, ignored }
+    }
+
+    /// Each setup by itself.
+    pub fn setups(&self) -> Vec<Scenario> {
+        let count = if self.scenario.modes().len() > 1 {
+            Runner::setups(&self.scenario)
+        } else {
+            self.scenario.setup_count()
+        };
+        (0..count).map(|at| self.scenario.only_setup(at)).collect()
+    }
+}
+
+fn starts_with_word(line: &str, word: &str) -> bool {
+    let rest = line.trim_start().get(..word.len()).filter(|start| start.eq_ignore_ascii_case(word));
+    rest.is_some() && line.trim_start()[word.len()..].starts_with([' ', ':'])
+}
+
+/// The question goes last, so that every line keeps its number. Inside a fence, it goes before the end.
+fn with_question(text: &str) -> String {
+    let mut lines = split(text);
+    if !lines.iter().any(|line| is_question(line)) {
+        let fences: Vec<usize> =
+            (0..lines.len()).filter(|at| lines[*at].trim_start().starts_with("```")).collect();
+        lines.insert(fences.get(1).copied().unwrap_or(lines.len()), QUESTION);
+    }
+    lines.join("\n")
+}

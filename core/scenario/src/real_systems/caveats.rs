@@ -1,0 +1,150 @@
+//! Says how far one run of a real system can be trusted about each [`Symptom`]. It is quicker than a [`Footing`](super::Footing),
+//! because a search asks it for hundreds of runs of the same setup.
+
+use super::{
+    Ability, Claim, SystemConfig, changed_lines::foreign_settings, guards, limits, scene::Scene,
+    uses::abilities_used,
+};
+use crate::{
+    protocol::leader_follower::Waits,
+    scenario::{
+        Pane, Scenario,
+        Symptom::{self, DeletedReturns, LostWrite, OldRead, Overwritten, OwnWrite, TwoWriters},
+    },
+    trace::{StorageKind, Trace},
+};
+use alloc::vec::Vec;
+
+pub(super) const READS: &[Symptom] = &[OldRead, OwnWrite];
+pub(super) const STOPS: &[Symptom] = &[Symptom::WritesStop, Symptom::ReadsStop];
+/// A lost write, and the symptoms through which people see one.
+pub(super) const LOSSES: &[Symptom] = &[LostWrite, OldRead, OwnWrite, Overwritten, DeletedReturns];
+
+/// The systems that can't have a symptom at all.
+const LACKS: &[(&[&str], Symptom)] = &[(&["kafka", "hdfs"], DeletedReturns), (&["hdfs"], Overwritten)];
+
+/// Combinations of settings that a real server or its driver rejects, each with the reason.
+type Refused = (&'static str, fn(&SystemConfig) -> bool, &'static str);
+
+const REFUSED: &[Refused] = &[
+    (
+        "mongodb",
+        |chosen| chosen.get("rc") == "linearizable" && chosen.get("rp") != "primary",
+        "MongoDB answers a linearizable read only on the primary.",
+    ),
+    (
+        "mongodb",
+        |chosen| chosen.get("rc") == "linearizable" && chosen.get("cc") == "true",
+        "MongoDB has no linearizable reads in a causally consistent session.",
+    ),
+    (
+        "mongodb",
+        |chosen| chosen.get("w") == "0" && (chosen.get("j") == "true" || chosen.get("cc") == "true"),
+        "MongoDB’s drivers refuse w = 0 with j = true, and in a session.",
+    ),
+    (
+        "postgresql",
+        |chosen| chosen.get("reads") == "standbys" && chosen.get("hs") == "off",
+        "A standby accepts no queries while hot_standby is off.",
+    ),
+];
+
+/// Says why a real server would reject these settings together.
+pub fn refusal(chosen: &SystemConfig) -> Option<&'static str> {
+    let applies = |(system, is_refused, _): &&Refused| *system == chosen.system().id && is_refused(chosen);
+    REFUSED
+        .iter()
+        .find(applies)
+        .map(|(.., reason)| *reason)
+        .or_else(|| (chosen.system().consensus().refusal)(chosen))
+}
+
+/// How the real system compares with a run that touches something which we leave out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Real {
+    /// No symptom depends on it.
+    Alike,
+    /// It may have these symptoms although the run doesn't.
+    Worse(&'static [Symptom]),
+    /// It may be free of these symptoms although the run has them.
+    Better(&'static [Symptom]),
+    /// It may differ in these symptoms, either way.
+    Unknown(&'static [Symptom]),
+}
+
+/// One way in which the real system may differ from a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Caveat {
+    pub sentence: &'static str,
+    real: Real,
+    /// True if it costs the run its system's name. Such a run proves nothing.
+    is_textbook: bool,
+}
+
+impl Caveat {
+    /// True if the real system might have a symptom that the run lacks.
+    pub fn may_hide(&self, symptom: Symptom) -> bool {
+        matches!(self.real, Real::Worse(symptoms) | Real::Unknown(symptoms) if symptoms.contains(&symptom))
+    }
+
+    /// True if the real system might lack a symptom that the run has.
+    pub fn may_fake(&self, symptom: Symptom) -> bool {
+        self.is_textbook
+            || matches!(self.real, Real::Better(symptoms) | Real::Unknown(symptoms) if symptoms.contains(&symptom))
+    }
+}
+
+/// A setup's real system, for runs that differ only in their events.
+#[derive(Clone, Debug)]
+pub struct Grounds {
+    chosen: SystemConfig,
+    pane: Pane,
+}
+
+impl Grounds {
+    /// `None` without a real system.
+    pub fn of(setup: &Scenario, pane: Pane) -> Option<Grounds> {
+        let (chosen, _) = foreign_settings(setup, setup.modes()[0].system.as_ref()?, pane);
+        Some(Grounds { chosen, pane })
+    }
+
+    pub fn lacks(&self, symptom: Symptom) -> bool {
+        LACKS.iter().any(|(systems, lacked)| *lacked == symptom && systems.contains(&self.chosen.system().id))
+    }
+
+    pub fn caveats(&self, story: &Scenario, trace: &Trace) -> Vec<Caveat> {
+        let scene = Scene::new(story, &self.chosen, self.pane, trace);
+        let undeclared = |(ability, _)| match self.chosen.claim(ability) {
+            Claim::NotShown(sentence) => Some((sentence, Real::Unknown(at_stake(ability, &scene)))),
+            Claim::Shown(..) => None,
+        };
+        let abilities = abilities_used(story, self.pane, Some(trace)).into_iter().filter_map(undeclared);
+        let caveat = |is_textbook| move |(sentence, real)| Caveat { sentence, real, is_textbook };
+        let textbook = abilities.chain(guards::touched(&scene)).map(caveat(true));
+        textbook.chain(limits::touched(&scene).map(caveat(false))).collect()
+    }
+}
+
+fn confirms_alone(setup: &Scenario) -> bool {
+    let rules = &setup.modes()[0].leader;
+    let may_skip_followers =
+        matches!(rules.ack.waits, Waits::Nothing | Waits::Leader) || rules.give_up_ns.is_some();
+    !setup.experiment().traits().has_elections && may_skip_followers
+}
+
+/// The symptoms that an ability could cause or prevent.
+fn at_stake(ability: Ability, scene: &Scene<'_>) -> &'static [Symptom] {
+    match ability {
+        Ability::Delete | Ability::DeleteConflict => &[DeletedReturns],
+        Ability::Read | Ability::FollowerRead => READS,
+        Ability::Conflict => &[LostWrite, Overwritten],
+        Ability::Client => &[],
+        Ability::Clock if scene.trace.keeps != StorageKind::Log => LOSSES,
+        // A log has its order without clocks. Only leases need them.
+        Ability::Clock if scene.has_failover() && confirms_alone(scene.scenario) => {
+            &[OldRead, OwnWrite, TwoWriters]
+        }
+        Ability::Clock => READS,
+        _ => Symptom::ALL,
+    }
+}

@@ -1,0 +1,122 @@
+//! The question "What can go wrong?", as a scenario holds it. `quorate-ask` answers it.
+
+use super::{DiagramKind, Load, Narration, Pane, Scenario, Show, plot::Measurements};
+use alloc::vec::Vec;
+use strum::{IntoStaticStr, VariantArray};
+
+/// Something that goes wrong, as a user of the database sees it. Lists have this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Symptom {
+    LostWrite,
+    OldRead,
+    OwnWrite,
+    WritesStop,
+    ReadsStop,
+    TwoWriters,
+    Overwritten,
+    DeletedReturns,
+    AppliedTwice,
+    FailedYetSaved,
+}
+
+impl Symptom {
+    pub const ALL: &'static [Symptom] = Symptom::VARIANTS;
+
+    pub const fn is_outage(self) -> bool {
+        matches!(self, Symptom::WritesStop | Symptom::ReadsStop)
+    }
+}
+
+/// The failures that a story may have. Each budget includes those before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Budget {
+    /// Lag below every timeout is no failure. Nor is one late answer to a client.
+    #[strum(serialize = "none")]
+    NoFailure,
+    OneCrash,
+    /// A crash, a power failure, a network split, a pause or a wrong clock.
+    OneFailure,
+    TwoFailures,
+    Any,
+}
+
+impl Budget {
+    pub const ALL: &'static [Budget] = Budget::VARIANTS;
+
+    pub fn smaller(self) -> Option<Budget> {
+        Budget::ALL.iter().copied().rfind(|other| *other < self)
+    }
+}
+
+/// A line `expect never …`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Never {
+    pub symptom: Symptom,
+    pub within: Budget,
+}
+
+/// The part of the answer that a link opens.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Wanted {
+    List,
+    Row(Symptom),
+}
+
+/// The methods of a scenario that the question needs. They are apart, because [`Scenario`] is released.
+pub trait Asking {
+    /// True if it has the line `what can go wrong?`, or any `expect never`.
+    fn asks(&self) -> bool;
+
+    /// True if it has events or a load, or if a search will give it events.
+    fn is_played(&self) -> bool;
+
+    /// The first setup, with the newest behaviour, and without anything that happens to it or is said about it.
+    fn bare_setup(&self) -> Scenario;
+
+    /// The same, as if its cluster had never been another.
+    fn without_earlier_cluster(self) -> Scenario;
+
+    /// The same without its question.
+    fn without_question(self) -> Scenario;
+}
+
+impl Asking for Scenario {
+    fn asks(&self) -> bool {
+        self.added.wanted.is_some() || !self.added.nevers.is_empty()
+    }
+
+    fn is_played(&self) -> bool {
+        !self.experiment.script.is_empty() || self.experiment.load() != Load::None || self.asks()
+    }
+
+    fn bare_setup(&self) -> Scenario {
+        let mut setup = self.only_mode(0).opened().without_question().without_earlier_cluster();
+        setup.experiment.script.clear();
+        setup.experiment.cases.truncate(1);
+        setup.experiment.cases[0].load = Load::None;
+        setup.experiment.at_ns = None;
+        Scenario {
+            show: Show::of(&[setup.experiment.traits().pane.unwrap_or(Pane::Time)]).unwrap_or(setup.show),
+            narration: Narration::default(),
+            measurements: Measurements::default(),
+            diagram: DiagramKind::Auto,
+            other: None,
+            alternative: None,
+            followed_event: None,
+            challenge: None,
+            start: None,
+            ..setup
+        }
+    }
+
+    fn without_earlier_cluster(self) -> Scenario {
+        Scenario { before: self.now.clone(), ..self }
+    }
+
+    fn without_question(mut self) -> Scenario {
+        (self.added.wanted, self.added.nevers) = (None, Vec::new());
+        self
+    }
+}

@@ -1,0 +1,109 @@
+//! The open row: its story on the stage, and the settings that prevent it.
+
+use crate::{Row, Surface, Survey, survey::Detail, words};
+use quorate_ask::{Answer, Study, Symptom, Verdict};
+use quorate_kit::{
+    picture::Element,
+    text::joined,
+    tool::tags::{button, prose, tag},
+};
+use quorate_model::scenario::Scenario;
+use quorate_stage::{CAMERA, Film};
+use quorate_story_figure::{Pins, Stories};
+
+/// The widths of the stage on a page: next to one setup, next to two, and on a phone.
+const BESIDE_ONE: f64 = 584.0;
+const BESIDE_TWO: f64 = 452.0;
+const ON_PHONE: f64 = 350.0;
+
+pub(crate) fn detail(survey: &Survey, row: Row, surface: Surface) -> Element {
+    let (columns, section) = (survey.columns(), tag("section", "symptom-story"));
+    let column = &columns[row.column];
+    let Some((answer, study)) = column.answer(row.symptom).zip(column.study()) else { return section };
+    let names = words::names(row.symptom);
+    let title = if answer.find.is_some() { names.story } else { names.label };
+    let title = if columns.len() > 1 { format!("{}: {title}", column.title) } else { title.into() };
+    let detail = survey.detail();
+    let story = detail.as_ref().and_then(|detail| detail.story.as_ref());
+    let link = story.filter(|_| matches!(surface, Surface::Page { .. })).map(|(scenario, _)| {
+        Element::new("a")
+            .with("href", format!("../play/#{}", scenario.params()))
+            .with_text("Open in the playground")
+    });
+    let mut notes = words::explanation(answer);
+    notes.extend(search_note(answer));
+    let widths = match surface {
+        Surface::Page { .. } => {
+            vec![("wide", if columns.len() > 1 { BESIDE_TWO } else { BESIDE_ONE }), ("narrow", ON_PHONE)]
+        }
+        Surface::Widget { width } => vec![("", width)],
+    };
+    section
+        .child(Element::new("header").child(tag("h2", "").with_text(title)).children(link))
+        .children(notes.iter().map(|note| prose(tag("p", "reason"), note)))
+        .children(story.map(|(scenario, stories)| scene(scenario, stories, &widths, surface)))
+        .children(story.into_iter().flat_map(|(_, stories)| grounds(stories)))
+        .children(answer.find.is_some().then(|| cure(study, row.symptom, detail.as_deref(), surface)))
+}
+
+fn search_note(answer: &Answer) -> Option<String> {
+    (answer.verdict() != Verdict::Yes).then(|| {
+        format!(
+            "We ran {} with lag, crashes, power failures, splits and wrong clocks, and none showed it. That is no proof.",
+            words::stories(answer.tried)
+        )
+    })
+}
+
+/// The still of the fact. A press on "Play" puts a widget in its place.
+fn scene(
+    scenario: &Scenario,
+    stories: &Stories,
+    widths: &[(&'static str, f64)],
+    surface: Surface,
+) -> Element {
+    let headline = stories.title();
+    let still = |(class, width): &(&'static str, f64)| {
+        let film = Film { width: *width, at_ns: None, most_shots: 1 };
+        let shot = (CAMERA.shoot)(stories.main().clone(), &Pins::default(), film).pop()?;
+        Some(tag("div", class).child(shot.picture.with("role", "img").with("aria-label", headline.clone())))
+    };
+    let (figure, stills) = (tag("figure", "scene"), widths.iter().filter_map(still));
+    if surface == (Surface::Page { is_playing: true }) {
+        let widget = Element::new("quorate-sim").with("scenario", scenario.params()).with("picture", "stage");
+        return figure.child(widget.with("controls", "play").with("loading", "eager").children(stills));
+    }
+    figure.children(stills).child(button("play", "", "▶ Play").with("class", "primary"))
+}
+
+/// The author's caption, how we know the system, and what the story leaves out.
+fn grounds(stories: &Stories) -> Vec<Element> {
+    let played = stories.main().played();
+    let captions = played.scenario.narration().captions.iter().map(|(_, caption)| caption.clone());
+    let left_out = played.left_out().iter().map(ToString::to_string);
+    let evidence =
+        played.footing.iter().map(|footing| format!("{}.", footing.sentence().trim_end_matches('.')));
+    let text = captions.chain(left_out).chain(evidence).collect::<Vec<_>>().join(" ");
+    (!text.is_empty()).then(|| tag("p", "reason soft").with_text(text)).into_iter().collect()
+}
+
+fn cure(study: &Study, symptom: Symptom, detail: Option<&Detail>, surface: Surface) -> Element {
+    let Some(cure) = detail.and_then(|detail| detail.cure.as_ref()) else {
+        let text = match symptom {
+            _ if !detail.is_some_and(|detail| detail.is_done) => "Looking for a setting that prevents it…",
+            Symptom::FailedYetSaved => {
+                "Any system can do this. After an error, read the row before you write it again."
+            }
+            _ => "We found no change of one or two settings that makes this harder.",
+        };
+        return tag("div", "prevention none").child(Element::new("p").with_text(text));
+    };
+    let lines: Vec<String> =
+        words::cure_lines(study.setup(), cure).iter().map(|line| format!("`{line}`")).collect();
+    let aim = if cure.answer.find.is_some() { "To make it harder," } else { "To prevent it," };
+    let advice =
+        prose(Element::new("p").child(Element::new("b").with_text(aim)), &format!(" set {}", joined(&lines)));
+    let result = tag("p", "soft").with_text(words::cure_result(study.cast.calm, cure));
+    let apply = matches!(surface, Surface::Page { .. }).then(|| button("apply", "", "Apply"));
+    tag("div", "prevention").child(Element::new("div").child(advice).child(result)).children(apply)
+}

@@ -1,0 +1,10 @@
+//! The answers to "What can go wrong?": their words, and the list in which a reader opens their stories.
+
+mod detail;
+mod list;
+mod survey;
+pub mod words;
+
+pub use list::{Surface, elements};
+pub use quorate_ask as engine;
+pub use survey::{Column, Row, Survey};

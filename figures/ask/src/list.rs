@@ -1,0 +1,197 @@
+//! The list of symptoms as HTML. Its buttons have the controls `row`, `play` and `apply`.
+
+use crate::{Column, Row, Survey, detail, words};
+use quorate_ask::{Answer, Budget, Calm, Never, Symptom, Verdict};
+use quorate_kit::{
+    notation::Ignored,
+    picture::Element,
+    text::{capital, coarse},
+    tool::tags::tag,
+};
+use quorate_model::util::Named;
+
+/// The place that shows the list.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Surface {
+    /// The story of the open row is next to the list, or below its row on a phone.
+    Page { is_playing: bool },
+    /// Like the page on a phone, at this width.
+    Widget { width: f64 },
+}
+
+impl Row {
+    /// The value of its button.
+    pub(crate) fn value(self) -> String {
+        format!("{} {}", self.symptom.id(), self.column)
+    }
+}
+
+/// The bold sentence, the warnings and the list.
+pub fn elements(survey: &Survey, surface: Surface) -> Vec<Element> {
+    let columns = survey.columns();
+    let is_shown = |symptom: &Symptom| {
+        columns.iter().any(|column| {
+            column.study.is_none() || column.study().is_some_and(|study| study.applies(*symptom))
+        })
+    };
+    let is_comparison = columns.len() > 1;
+    let lines = Symptom::ALL.iter().copied().filter(is_shown).map(|symptom| line(survey, symptom, surface));
+    let list = tag("ul", if is_comparison { "symptoms compared" } else { "symptoms" })
+        .children(
+            is_comparison.then(|| plain_line("names", "", columns.iter().map(|column| column.title.clone()))),
+        )
+        .children(lines)
+        .children(if is_comparison { prices(&columns) } else { Vec::new() });
+    let top = tag("div", "finding")
+        .with("role", "status")
+        .child(lede(survey))
+        .children(warnings(survey))
+        .children(expectations(survey));
+    vec![top, list]
+}
+
+fn lede(survey: &Survey) -> Element {
+    let (columns, lede) = (survey.columns(), tag("p", "lede"));
+    if let Some(why) = columns.iter().find_map(|column| column.study.as_ref()?.as_ref().err()) {
+        return lede.with_text(format!("We can’t search this setup: {why}."));
+    }
+    let finding = |row: Row| Some((row, words::finding(columns[row.column].answer(row.symptom)?)?));
+    let Some((row, finding)) = survey.worst().and_then(finding) else {
+        return lede.with_text(if survey.is_listed() {
+            "We found no story that harms your data."
+        } else {
+            "Trying failures…"
+        });
+    };
+    let bold = |text: String| Element::new("b").with_text(text);
+    if columns.len() == 1 {
+        return lede.with_text("With these settings, ").child(bold(format!("{finding}.")));
+    }
+    let other = |column: &Column| {
+        let answer = column.answer(row.symptom).filter(|answer| answer.applies)?;
+        Some(match (&answer.find, answer.verdict()) {
+            (Some(find), _) => format!(" {}: it takes {}.", column.title, words::takes(&find.takes)),
+            (None, Verdict::CantTell) => format!(" {}: we can’t tell.", column.title),
+            (None, _) => format!(" {}: we found no such story.", column.title),
+        })
+    };
+    let others = columns
+        .iter()
+        .enumerate()
+        .filter(|(at, _)| *at != row.column)
+        .filter_map(|(_, column)| other(column));
+    lede.child(bold(format!("{}: {finding}.", columns[row.column].title)))
+        .with_text(others.collect::<String>())
+}
+
+/// The facts that we assumed, and the lines that we don't simulate.
+fn warnings(survey: &Survey) -> Vec<Element> {
+    let item = |Ignored { line, message }: Ignored| {
+        let line = line.map(|line| Element::new("code").with_text(line));
+        Element::new("li").children(line).with_text(format!(" {message}"))
+    };
+    let block = |class, title: &str, items: Vec<Element>| {
+        let title = Element::new("p").with_text(title.to_owned());
+        (!items.is_empty()).then(|| tag("div", class).child(title).child(Element::new("ul").children(items)))
+    };
+    let assumed =
+        survey.question.assumed.iter().map(|sentence| Element::new("li").with_text(sentence.clone()));
+    let ignored = survey.ignored().into_iter().map(item);
+    [
+        block("unheeded", "The answers may not hold for your servers:", ignored.collect()),
+        block("presumed", "We assumed:", assumed.collect()),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
+}
+
+fn expectations(survey: &Survey) -> Option<Element> {
+    let (columns, is_understood) = (survey.columns(), survey.ignored().is_empty());
+    let item = |never: Never, column: &Column| {
+        let answer = column.answer(never.symptom)?;
+        let is_met = answer.meets(never.within).filter(|_| is_understood);
+        let setup = if columns.len() > 1 { format!("{}: ", column.title) } else { String::new() };
+        let class = is_met.map_or("", |is_met| if is_met { "met" } else { "unmet" });
+        Some(tag("li", class).with_text(setup + &words::never(never, is_met, answer)))
+    };
+    let nevers = survey.question.scenario.added().nevers.iter().filter(|_| survey.is_listed());
+    let items: Vec<Element> =
+        nevers.flat_map(|never| columns.iter().filter_map(|column| item(*never, column))).collect();
+    (!items.is_empty()).then(|| tag("ul", "nevers").children(items))
+}
+
+fn line(survey: &Survey, symptom: Symptom, surface: Surface) -> Element {
+    let (columns, label) = (survey.columns(), words::names(symptom).label);
+    let is_in_widget = matches!(surface, Surface::Widget { .. });
+    let open =
+        if is_in_widget { survey.chosen() } else { survey.open() }.filter(|row| row.symptom == symptom);
+    let cell = |(column, setup): (usize, &Column)| {
+        let row = Row { symptom, column };
+        if setup.study().is_some_and(|study| !study.applies(symptom)) {
+            return tag("span", "answer-cell").with_text("Doesn’t apply");
+        }
+        let place = if columns.len() > 1 { format!(", {}", setup.title) } else { String::new() };
+        let (verdict, spoken) = verdict(setup.answer(symptom), columns.len() > 1);
+        tag("button", "answer-cell")
+            .with("type", "button")
+            .with("data-control", "row")
+            .with("value", row.value())
+            .with("aria-expanded", if open == Some(row) { "true" } else { "false" })
+            .with("aria-label", format!("{label}{place}: {spoken}"))
+            .child(verdict)
+    };
+    let cells = tag("div", "cells")
+        .child(Element::new("span").with_text(label))
+        .children(columns.iter().enumerate().map(cell));
+    let class = match open {
+        Some(_) if open == survey.chosen() => "open chosen",
+        Some(_) => "open",
+        None => "",
+    };
+    tag("li", class).child(cells).children(open.map(|row| detail::detail(survey, row, surface)))
+}
+
+/// The colour says how little it takes. The shape and the words say it too.
+fn tone(answer: &Answer) -> &'static str {
+    match (&answer.find, answer.verdict()) {
+        (Some(find), _) if find.is_loss_again || answer.symptom == Symptom::FailedYetSaved => {
+            "outcome-mark quiet"
+        }
+        (Some(find), _) if find.budget <= Budget::OneCrash => "outcome-mark easy",
+        (Some(find), _) if find.budget == Budget::OneFailure => "outcome-mark possible",
+        (Some(_), _) => "outcome-mark quiet",
+        (None, Verdict::CantTell) => "outcome-mark doubtful",
+        // A search is no proof, so it takes a rule to be green.
+        (None, _) if answer.rule.is_some() => "outcome-mark ruled-out",
+        (None, _) => "outcome-mark unseen",
+    }
+}
+
+/// An answer's mark and words, and the words alone.
+fn verdict(answer: Option<&Answer>, is_brief: bool) -> (Element, String) {
+    let (first, rest) = answer.map_or(("", "Searching…".into()), words::verdict);
+    let rest =
+        if is_brief && answer.is_some_and(|answer| answer.find.is_none()) { String::new() } else { rest };
+    let text = Element::new("span").child(Element::new("b").with_text(first)).with_text(rest.clone());
+    let mark = tag("span", answer.map_or("outcome-mark doubtful", tone)).child(Element::new("i")).child(text);
+    (mark, format!("{first}{rest}"))
+}
+
+fn plain_line(class: &'static str, label: &'static str, cells: impl Iterator<Item = String>) -> Element {
+    let cells = cells.map(|text| tag("span", "answer-cell").with_text(text));
+    tag("li", class).child(tag("div", "cells").child(Element::new("span").with_text(label)).children(cells))
+}
+
+fn prices(columns: &[Column]) -> Vec<Element> {
+    let price = |label, time: fn(Calm) -> Option<u64>, missing: &str| {
+        let cell = |column: &Column| {
+            column.study().map(|study| time(study.cast.calm).map_or_else(|| capital(missing), coarse))
+        };
+        plain_line("price", label, columns.iter().map(|column| cell(column).unwrap_or_default()))
+    };
+    vec![
+        price("A write takes", |calm| calm.write_ns, "it fails"),
+        price("A failover takes", |calm| calm.failover_ns, "there is none"),
+    ]
+}

@@ -1,0 +1,217 @@
+//! Computes the answers for a reader, a slice at a time: first the list, and then the story and the cure of the open row.
+
+use crate::words;
+use quorate_ask::{Answer, Budget, Cure, Study, Symptom};
+use quorate_kit::{
+    notation::{Ignored, Question},
+    tool::Work,
+};
+use quorate_model::{
+    results::{Engine, Runner},
+    scenario::{Scenario, Wanted},
+    util::Pace,
+};
+use quorate_story_figure::{Narrator, Stories};
+use std::{
+    cell::{Ref, RefCell},
+    rc::Rc,
+};
+
+/// One setup and its answers.
+pub struct Column {
+    pub title: String,
+    pub setup: Scenario,
+    /// `None` until it is measured. The error is a sentence for the reader.
+    pub study: Option<Result<Rc<Study>, String>>,
+    /// Until the search is over, it has only the finds.
+    pub answers: Vec<Answer>,
+}
+
+impl Column {
+    pub fn answer(&self, symptom: Symptom) -> Option<&Answer> {
+        self.answers.iter().find(|answer| answer.symptom == symptom)
+    }
+
+    pub fn study(&self) -> Option<&Rc<Study>> {
+        self.study.as_ref()?.as_ref().ok()
+    }
+}
+
+/// A cell of the list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Row {
+    pub symptom: Symptom,
+    pub column: usize,
+}
+
+/// The part of an open row that takes more runs.
+#[derive(Default)]
+pub(crate) struct Detail {
+    pub(crate) story: Option<(Scenario, Stories)>,
+    pub(crate) cure: Option<Cure>,
+    pub(crate) is_done: bool,
+}
+
+pub struct Survey {
+    pub question: Question,
+    columns: Rc<RefCell<Vec<Column>>>,
+    listing: Option<Work<()>>,
+    /// The row that the reader or the link has opened.
+    chosen: Option<Row>,
+    /// The row whose detail is computed, or under way.
+    detailed: Option<Row>,
+    detail: Rc<RefCell<Detail>>,
+    detailing: Option<Work<()>>,
+}
+
+impl Survey {
+    pub fn new(question: Question) -> Self {
+        let setups = question.setups();
+        let titles = words::titles(&question.scenario, &setups);
+        let column = |(title, setup)| Column { title, setup, study: None, answers: Vec::new() };
+        let columns = Rc::new(RefCell::new(titles.into_iter().zip(setups).map(column).collect::<Vec<_>>()));
+        let chosen = match question.scenario.added().wanted {
+            Some(Wanted::Row(symptom)) => Some(Row { symptom, column: 0 }),
+            Some(Wanted::List) | None => None,
+        };
+        let shared = Rc::clone(&columns);
+        let listing = Some(Work::new(async move |pace: &Pace| list(&shared, pace).await));
+        Survey { question, columns, listing, chosen, detailed: None, detail: Rc::default(), detailing: None }
+    }
+
+    pub fn columns(&self) -> Ref<'_, Vec<Column>> {
+        self.columns.borrow()
+    }
+
+    pub const fn is_listed(&self) -> bool {
+        self.listing.is_none()
+    }
+
+    pub const fn chosen(&self) -> Option<Row> {
+        self.chosen
+    }
+
+    /// Opens a row from the value of its button. The row that is already chosen closes.
+    pub fn choose(&mut self, value: &str) {
+        let row = self.rows().into_iter().find(|row| row.value() == value);
+        self.chosen = row.filter(|row| self.chosen != Some(*row));
+    }
+
+    /// All cells, line by line.
+    pub(crate) fn rows(&self) -> Vec<Row> {
+        let count = self.columns().len();
+        Symptom::ALL
+            .iter()
+            .flat_map(|symptom| (0..count).map(|column| Row { symptom: *symptom, column }))
+            .collect()
+    }
+
+    /// The chosen row, or else the one that matters most.
+    pub fn open(&self) -> Option<Row> {
+        self.chosen.or_else(|| self.worst())
+    }
+
+    /// The row with the fewest failures, and the higher one in a tie. In a comparison, it is the first that differs.
+    pub(crate) fn worst(&self) -> Option<Row> {
+        let columns = Some(self.columns()).filter(|_| self.is_listed())?;
+        let find = |row: Row| columns[row.column].answer(row.symptom)?.find.as_ref();
+        let needs = |row: Row| find(row).map(|find| find.budget);
+        let is_news = |row: &Row| {
+            row.symptom != Symptom::FailedYetSaved && find(*row).is_some_and(|find| !find.is_loss_again)
+        };
+        let is_worse_than_another = |row: &Row| {
+            let others = (0..columns.len()).map(|column| Row { column, ..*row });
+            let mut compared = others.filter(|other| {
+                columns[other.column].answer(other.symptom).is_some_and(|answer| answer.applies)
+            });
+            compared.any(|other| needs(other).is_none_or(|theirs| Some(theirs) > needs(*row)))
+        };
+        let news: Vec<Row> = self.rows().into_iter().filter(is_news).collect();
+        news.iter()
+            .copied()
+            .find(is_worse_than_another)
+            .or_else(|| news.into_iter().min_by_key(|row| needs(*row)))
+    }
+
+    /// `None` while it belongs to another row.
+    pub(crate) fn detail(&self) -> Option<Ref<'_, Detail>> {
+        (self.detailed == self.open()).then(|| self.detail.borrow())
+    }
+
+    /// The story of the open row.
+    pub fn story(&self) -> Option<Scenario> {
+        Some(self.detail()?.story.as_ref()?.0.clone())
+    }
+
+    /// The setup that the cure of the open row leads to.
+    pub fn cured(&self) -> Option<Scenario> {
+        Some(self.detail()?.cure.as_ref()?.setup.clone())
+    }
+
+    /// The lines that aren't simulated, and the setups that have lost the name of their system.
+    pub fn ignored(&self) -> Vec<Ignored> {
+        let columns = self.columns();
+        let textbooks = columns.iter().filter_map(|column| words::textbook_warning(column.study()?));
+        self.question.ignored.iter().cloned().chain(textbooks).collect()
+    }
+
+    /// Does a slice of the work. False if there was nothing to do.
+    pub fn work(&mut self) -> bool {
+        if self.listing.is_none() && self.detailed != self.open() {
+            self.start_detail();
+            return true;
+        }
+        let job = if self.listing.is_some() { &mut self.listing } else { &mut self.detailing };
+        let Some(work) = job else { return false };
+        if work.advance().is_some() {
+            *job = None;
+        }
+        true
+    }
+
+    fn start_detail(&mut self) {
+        (self.detailed, self.detail) = (self.open(), Rc::default());
+        let inputs = self.detailed.and_then(|row| {
+            let column = &self.columns()[row.column];
+            Some((Rc::clone(column.study()?), column.answers.clone(), row.symptom))
+        });
+        let shared = Rc::clone(&self.detail);
+        self.detailing = inputs.map(|(study, answers, symptom)| {
+            Work::new(async move |pace: &Pace| {
+                detail(&study, &answers, symptom, &shared, pace).await;
+                shared.borrow_mut().is_done = true;
+            })
+        });
+    }
+}
+
+async fn list(columns: &RefCell<Vec<Column>>, pace: &Pace) {
+    let count = columns.borrow().len();
+    for at in 0..count {
+        let setup = columns.borrow()[at].setup.clone();
+        let study = Study::new(&setup, Engine::of(&setup)).map(Rc::new);
+        columns.borrow_mut()[at].study = Some(study.clone());
+        if let Ok(study) = study {
+            let on_find = |answer: &Answer| columns.borrow_mut()[at].answers.push(answer.clone());
+            let answers = study.answers(Symptom::ALL, Budget::Any, &on_find, pace).await;
+            columns.borrow_mut()[at].answers = answers;
+        }
+    }
+}
+
+async fn detail(
+    study: &Study,
+    answers: &[Answer],
+    symptom: Symptom,
+    detail: &RefCell<Detail>,
+    pace: &Pace,
+) -> Option<()> {
+    let find = answers.iter().find(|answer| answer.symptom == symptom)?.find.as_ref()?;
+    let scenario = study.story(symptom, find, pace).await?.scenario;
+    let narrator = Narrator::of(&scenario);
+    let story = narrator.tell(&Runner::new(&scenario, 0).ok()?).ok()?;
+    detail.borrow_mut().story = Some((scenario, Stories::alone(story, narrator)));
+    let cure = study.cure(symptom, answers, pace).await;
+    detail.borrow_mut().cure = cure;
+    Some(())
+}

@@ -1,0 +1,262 @@
+//! The sentences of an answer. The page, the widget, the command and the module all use these.
+
+use quorate_ask::{Answer, Budget, Calm, Cure, Doubt, Fault, Rule, Study, Symptom, Takes, Verdict};
+use quorate_kit::{
+    notation::{Ignored, lines_of, never_line},
+    text::{capital, coarse, counted, joined, several},
+};
+use quorate_model::{
+    real_systems::SystemConfig,
+    scenario::{Mention, Never, Replication, Scenario},
+};
+
+/// Three ways to say a symptom.
+pub struct Names {
+    /// The label of its row.
+    pub label: &'static str,
+    /// A clause: "a read can return old data".
+    pub possible: &'static str,
+    /// The title of its story.
+    pub story: &'static str,
+}
+
+pub const fn names(symptom: Symptom) -> Names {
+    let (label, possible, story) = match symptom {
+        Symptom::LostWrite => {
+            ("An acknowledged write is lost", "an acknowledged write can be lost", "How a write is lost")
+        }
+        Symptom::OldRead => {
+            ("A read returns old data", "a read can return old data", "How a read returns old data")
+        }
+        Symptom::OwnWrite => (
+            "I don’t read my own write",
+            "a client can miss its own write",
+            "How a client misses its own write",
+        ),
+        Symptom::WritesStop => ("Writes stop", "writes can stop", "How writes stop"),
+        Symptom::ReadsStop => ("Reads stop", "reads can stop", "How reads stop"),
+        Symptom::TwoWriters => {
+            ("Two leaders confirm writes", "two leaders can confirm writes", "How two leaders confirm writes")
+        }
+        Symptom::Overwritten => {
+            ("Writes overwrite each other", "writes can overwrite each other", "How a write is overwritten")
+        }
+        Symptom::DeletedReturns => {
+            ("A deleted row returns", "a deleted row can return", "How a deleted row returns")
+        }
+        Symptom::AppliedTwice => {
+            ("A write is applied twice", "a write can be applied twice", "How a write is applied twice")
+        }
+        Symptom::FailedYetSaved => (
+            "A failed write shows up anyway",
+            "a failed write can show up anyway",
+            "How a failed write shows up",
+        ),
+    };
+    Names { label, possible, story }
+}
+
+const fn nouns(fault: Fault) -> [&'static str; 2] {
+    match fault {
+        Fault::Crash => ["crash", "crashes"],
+        Fault::LongOutage => ["long outage", "long outages"],
+        Fault::PowerLoss => ["power failure", "power failures"],
+        Fault::Split => ["network split", "network splits"],
+        Fault::Pause => ["frozen node", "frozen nodes"],
+        Fault::WrongClock => ["wrong clock", "wrong clocks"],
+        Fault::LateAnswer => ["late answer", "late answers"],
+    }
+}
+
+/// "one crash", or "a network split and a crash".
+pub fn takes(takes: &Takes) -> String {
+    let faults = &takes.faults;
+    let count = ["two", "three", "four"]
+        .get(faults.len().wrapping_sub(2))
+        .map_or_else(|| faults.len().to_string(), |word| (*word).into());
+    match faults[..] {
+        [] if takes.has_lag => "no failure, only lag".into(),
+        [] => "no failure".into(),
+        [Fault::LateAnswer] => "no failure, only a late answer".into(),
+        [only] => format!("one {}", nouns(only)[0]),
+        [Fault::Crash, ..] if takes.hits_all => "all nodes crashing".into(),
+        _ if takes.hits_all => "all nodes losing power".into(),
+        [first, ..] if faults.iter().all(|fault| *fault == first) => format!("{count} {}", nouns(first)[1]),
+        [first, second] => format!("a {} and a {}", nouns(first)[0], nouns(second)[0]),
+        _ => format!("{count} failures"),
+    }
+}
+
+/// "with one crash", or "even if nothing fails".
+pub fn condition(needs: &Takes) -> String {
+    match needs.faults[..] {
+        [] | [Fault::LateAnswer] => "even if nothing fails".into(),
+        _ => format!("with {}", takes(needs)),
+    }
+}
+
+/// The first words of an answer, and the rest with its punctuation: "Yes" and ", with one crash".
+pub fn verdict(answer: &Answer) -> (&'static str, String) {
+    match (&answer.find, answer.doubt) {
+        (Some(find), _) if find.is_loss_again => ("Yes", ", through the lost write".into()),
+        (Some(find), _) => ("Yes", format!(", {}", condition(&find.takes))),
+        (None, Some(_)) => ("Can’t tell", String::new()),
+        (None, None) => ("Not found", format!(" in {}", stories(answer.tried))),
+    }
+}
+
+pub fn stories(count: u32) -> String {
+    several(count, "story", "stories")
+}
+
+pub fn rule(rule: Rule) -> String {
+    match rule {
+        Rule::Quorums { write, read, copies } if write + read > copies => {
+            return format!("Every read meets every write on some copy: {write} + {read} > {copies}.");
+        }
+        Rule::Quorums { write, read, copies } => {
+            return format!("A write and a read can use different copies: {write} + {read} ≤ {copies}.");
+        }
+        Rule::MajorityOnDisk => {
+            "A majority has each write on disk before the “ok”, and every election needs one of them."
+        }
+        Rule::OneMajority => "An “ok” needs a majority, and there is only one.",
+        Rule::ConfirmedReads => {
+            "Before it answers a read, the leader asks a majority whether it still leads."
+        }
+        Rule::NoFailover => "Nobody replaces the leader, so there is only one.",
+        Rule::NoRetries => "This client never retries. If your code does, add `retries: 1`.",
+        Rule::KnownRetries => "The leader recognises a retry.",
+        Rule::OneOrder => "One leader puts all writes in order.",
+        Rule::KeepsBoth => "Both values are kept.",
+        Rule::RefusesOne => "One of the two writes is refused.",
+    }
+    .into()
+}
+
+/// Says what we can't tell, and why. `None` if nothing is in doubt.
+pub fn doubt(answer: &Answer) -> Option<String> {
+    let (budget, doubt) = answer.doubt?;
+    let reason = match doubt {
+        Doubt::LeftOut(sentence) => sentence,
+        Doubt::Lease => "Only a timer stops the old leader, and real timers can be late.",
+        Doubt::UnreadLoss => "A write can be lost, but none of our stories reads it afterwards.",
+        Doubt::NoWrites => "Writes fail even if nothing else does.",
+        Doubt::Undecided => "Our check couldn’t decide one of the stories.",
+        Doubt::TooLarge => "The search reached its limit of work.",
+    };
+    let from = match budget {
+        Budget::NoFailure => return Some(reason.into()),
+        Budget::OneCrash => "a crash",
+        Budget::OneFailure => "one failure",
+        Budget::TwoFailures => "two failures",
+        Budget::Any => "more than two failures",
+    };
+    Some(format!("We can’t tell if {from} would do. {reason}"))
+}
+
+/// The rule and the doubt of an answer, as far as it has them.
+pub fn explanation(answer: &Answer) -> Vec<String> {
+    answer.rule.map(rule).into_iter().chain(doubt(answer)).collect()
+}
+
+/// "a read can return old data, even if nothing fails". `None` unless the answer is yes.
+pub fn finding(answer: &Answer) -> Option<String> {
+    let condition = condition(&answer.find.as_ref()?.takes);
+    let comma = if condition.starts_with("even") { "," } else { "" };
+    Some(format!("{}{comma} {condition}", names(answer.symptom).possible))
+}
+
+/// The offer below a run that passed by luck.
+pub fn risk(symptom: Symptom) -> String {
+    format!("Not in this run, but {}", names(symptom).possible)
+}
+
+/// Says whether a line `expect never` holds. `is_met` is `None` if we can't tell.
+pub fn never(never: Never, is_met: Option<bool>, answer: &Answer) -> String {
+    let line = never_line(never);
+    let line = line.trim_start_matches("expect ");
+    match is_met {
+        Some(true) => format!("Expected {line}: met. We found no such story."),
+        Some(false) => {
+            format!("Expected {line}: not met. {}.", capital(&finding(answer).unwrap_or_default()))
+        }
+        None if !answer.applies => format!("Expected {line}: can’t tell. This setup has no such thing."),
+        None => {
+            let reason = doubt(answer).filter(|_| answer.can_happen(never.within).is_none());
+            format!(
+                "Expected {line}: can’t tell. {}",
+                reason.as_deref().unwrap_or("A part of the setup isn’t simulated.")
+            )
+        }
+    }
+}
+
+/// The lines of a cure, as a text has them. A setting that goes back to its default has a line too.
+pub fn cure_lines(setup: &Scenario, cure: &Cure) -> Vec<String> {
+    let [old, new] = [setup, &cure.setup].map(|scenario| scenario.modes()[0].system.as_ref());
+    let own = old.zip(new).into_iter().flat_map(|(old, new)| {
+        let changed = new.settings().filter(|own| new.get(own.key) != old.get(own.key));
+        changed.map(|own| {
+            let name = new.name(own).split(" (").next().unwrap_or_default();
+            format!("{name} = {}", Some(new.get(own.key)).filter(|value| !value.is_empty()).unwrap_or("''"))
+        })
+    });
+    let general = cure.keys.iter().flat_map(|key| lines_of(&cure.setup, &Mention::shared(key)));
+    own.chain(general).collect()
+}
+
+/// The result of a cure, and its price.
+pub fn cure_result(before: Calm, cure: &Cure) -> String {
+    let result = match (&cure.answer.find, cure.answer.verdict()) {
+        (Some(find), _) => format!("Then it takes {}.", takes(&find.takes)),
+        (None, Verdict::CantTell) => "Then we find no story, but can’t rule one out.".into(),
+        (None, _) => format!("Then all {} stories pass.", counted(cure.answer.tried.into())),
+    };
+    let times = [("write", before.write_ns, cure.calm.write_ns), ("read", before.read_ns, cure.calm.read_ns)];
+    let prices = times.into_iter().filter_map(|(request, old, new)| {
+        let (old, new) = (coarse(old?), coarse(new?));
+        (old != new).then(|| format!("A {request} takes {new} instead of {old}."))
+    });
+    let is_news = |answer: &&Answer| answer.symptom != Symptom::FailedYetSaved;
+    let worse: Vec<String> = cure.worse.iter().filter(is_news).filter_map(finding).collect();
+    let worse = (!worse.is_empty()).then(|| format!("But {}.", joined(&worse)));
+    [result].into_iter().chain(prices).chain(worse).collect::<Vec<_>>().join(" ")
+}
+
+/// The name of a kind of replication, for a setup without a real system.
+pub const fn textbook(replication: Replication) -> &'static str {
+    match replication {
+        Replication::Single => "A single copy",
+        Replication::Leader => "One leader",
+        Replication::Leaderless => "No leader",
+        Replication::Multi => "Several leaders",
+        Replication::Raft => "Raft",
+        Replication::Paxos => "Paxos",
+        Replication::Zab => "Zab",
+    }
+}
+
+/// The title of each setup: the author's, or else its system. Titles that would be the same get numbers.
+pub fn titles(whole: &Scenario, setups: &[Scenario]) -> Vec<String> {
+    let plain = |setup: &Scenario| {
+        setup.modes()[0]
+            .system
+            .as_ref()
+            .map_or_else(|| textbook(setup.experiment().replication()).into(), SystemConfig::title)
+    };
+    let title = |(at, setup): (usize, &Scenario)| match whole.narration().label(at) {
+        Some(label) => label.into(),
+        None if setups.iter().filter(|other| plain(other) == plain(setup)).count() > 1 => {
+            format!("Setup {}", at + 1)
+        }
+        None => plain(setup),
+    };
+    setups.iter().enumerate().map(title).collect()
+}
+
+/// Says so if the answers are about a textbook model, although the setup names a real system.
+pub fn textbook_warning(study: &Study) -> Option<Ignored> {
+    let footing = study.footing.as_ref().filter(|footing| footing.is_textbook())?;
+    Some(Ignored { line: None, message: footing.sentence() })
+}

@@ -1,0 +1,91 @@
+// The command `ask`: what can go wrong with a setup, and whether its lines `expect never` hold.
+import { stripVTControlCharacters } from "node:util";
+import { isLink, read } from "./input.mjs";
+import { EXIT, Refusal, exitFor } from "./result.mjs";
+
+/** @typedef {import("./result.mjs").Result} Result */
+/** @typedef {{ met: boolean | null, sentence: string, story: { text: string } | null }} Never */
+/** @typedef {{ question: string, applies: boolean, sentence: string, rule: string | null, cure?: { lines: string[], sentence: string } | null }} Answer */
+/**
+ * @typedef {object} Asked
+ * @property {string} title
+ * @property {number} setups
+ * @property {string} address
+ * @property {{ sentence: string }} [system]
+ * @property {string[]} assumed
+ * @property {{ line: string | null, message: string }[]} ignored
+ * @property {Never[]} expectations
+ * @property {Answer[]} answers
+ */
+/** @typedef {{ mode?: number, cures?: boolean, symptoms?: string[], never?: string[] }} Options */
+/** @typedef {{ ask: (setup: string, options: Options) => Asked }} Asker */
+
+const indented = (/** @type {string} */ line) => line && `  ${line}`;
+
+/**
+ * The answers for each setup of the input.
+ * @param {Asker} quorate
+ * @param {string} input
+ * @param {Options} options
+ */
+export function askEach(quorate, input, options) {
+  const first = quorate.ask(input, options);
+  return [first, ...Array.from({ length: first.setups - 1 }, (_, at) => quorate.ask(input, { ...options, mode: at + 2 }))];
+}
+
+/**
+ * Each expectation, with the story that breaks it.
+ * @param {Asked[]} all
+ */
+export const neverLines = (all) => all.flatMap(({ title, expectations }) => expectations.flatMap(({ sentence, story }) => [
+  all.length > 1 ? `${title}: ${sentence}` : sentence,
+  ...story ? ["", ...story.text.trimEnd().split("\n").map(indented), ""] : [],
+]));
+
+/** @param {Answer[]} answers */
+function list(answers) {
+  const rows = answers.filter(({ applies }) => applies), width = Math.max(...rows.map(({ question }) => question.length));
+  return rows.flatMap(({ question, sentence, rule, cure }) => {
+    const advice = cure ? `Set ${cure.lines.join(" and ")}. ${cure.sentence}` : cure === null && "We found no setting that makes it harder.";
+    const notes = [rule, advice].filter(Boolean).map((note) => `${" ".repeat(width)}  ${note}`);
+    return [`${question.padEnd(width)}  ${sentence}.`, ...notes];
+  });
+}
+
+/** @param {Asked} asked */
+function report({ title, system, assumed, ignored, answers }) {
+  return [
+    system?.sentence ?? title,
+    ...ignored.map(({ line, message }) => `Not simulated: ${line ? `${line}. ` : ""}${message}`),
+    ...assumed.map((sentence) => `Assumed: ${sentence}`),
+    "",
+    ...list(answers).map(indented),
+    "",
+  ];
+}
+
+/**
+ * @param {Asker} quorate
+ * @param {string} source A link, or a file with a scenario text or a configuration.
+ * @param {{ never?: string[], cures?: boolean }} options
+ * @returns {Promise<Result>}
+ */
+export async function ask(quorate, source, { never = [], cures = false }) {
+  const input = isLink(source) ? source : stripVTControlCharacters(await read(source));
+  let all;
+  try {
+    all = askEach(quorate, input, { never, cures });
+  } catch (error) {
+    const { message, hint } = /** @type {Error & { hint?: string }} */ (error);
+    if (!(error instanceof Object && "code" in error)) throw error;
+    throw new Refusal(`${isLink(source) ? "" : `${source}: `}${message}${hint ? ` Try: ${hint}` : ""}`);
+  }
+  const verdicts = all.flatMap(({ expectations }) => expectations.map(({ met }) => met));
+  const isUnderstood = all.every(({ ignored }) => !ignored.length);
+  const lines = [...all.flatMap((asked) => [...all.length > 1 && asked.system ? [asked.title] : [], ...report(asked)]), ...neverLines(all)];
+  return {
+    lines: lines.join("\n").trimEnd().split("\n"),
+    json: all.length > 1 ? { setups: all } : all[0],
+    exit: isUnderstood ? exitFor(verdicts) : EXIT.undecided,
+  };
+}

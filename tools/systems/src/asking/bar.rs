@@ -1,0 +1,200 @@
+//! The controls: a sentence with the main settings, and the panels with all settings and for a paste.
+
+use super::setup::Setup;
+use crate::{
+    picture::Element,
+    systems::tags::field,
+    text::{
+        several,
+        system_settings::{Row, rows},
+    },
+    tool::tags::{button, option, prose, tag},
+};
+use quorate_ask_figure::{engine::as_written, words::textbook};
+use quorate_model::{
+    real_systems::{self, Abilities, SystemConfig},
+    scenario::{Family, Replication, Setting, key},
+    search::{Change, rule_values},
+    util::{Named, distinct},
+};
+
+const SIZES: [usize; 7] = [1, 2, 3, 4, 5, 6, 7];
+const TEXTBOOK: [Replication; 6] = [
+    Replication::Leader,
+    Replication::Leaderless,
+    Replication::Multi,
+    Replication::Raft,
+    Replication::Paxos,
+    Replication::Zab,
+];
+/// The number of settings in the sentence of a single setup.
+const MAIN_SETTINGS: usize = 2;
+const LONGEST_MAIN_NAME: usize = 28;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Panel {
+    Settings,
+    Paste,
+}
+
+impl Panel {
+    pub(super) fn named(name: &str) -> Option<Panel> {
+        match name {
+            "settings" => Some(Panel::Settings),
+            "paste" => Some(Panel::Paste),
+            _ => None,
+        }
+    }
+}
+
+/// The first system to compare a setup with.
+pub(super) fn rival(setup: &Setup) -> &'static str {
+    const RIVALS: [&str; 2] = ["mongodb", "postgresql"];
+    let own = setup.system().map(SystemConfig::system);
+    RIVALS[usize::from(real_systems::find(RIVALS[0]) == own)]
+}
+
+pub(super) fn bar(setups: &[Setup], panel: Option<Panel>) -> Element {
+    let is_alone = setups.len() == 1;
+    let mut sentence = tag("p", "setup-sentence");
+    for (at, setup) in setups.iter().enumerate() {
+        let cluster = tag("span", "")
+            .with_text(if at > 0 { "or " } else { "" })
+            .child(nodes(setup, at))
+            .with_text(" of ");
+        let main =
+            settings(setup, at).into_iter().filter(|line| is_alone && line.is_main).take(MAIN_SETTINGS);
+        let labelled = |line: Line| {
+            Element::new("label").child(Element::new("span").with_text(line.name)).child(line.control)
+        };
+        sentence = sentence.child(cluster.child(system(setup, at))).children(main.map(labelled));
+    }
+    let opener = |name: &str, label| {
+        button("panel", name, label)
+            .with("aria-expanded", if Panel::named(name) == panel { "true" } else { "false" })
+    };
+    let buttons = tag("p", "setup-buttons")
+        .child(opener("settings", "All settings"))
+        .child(opener("paste", "Paste yours"))
+        .child(button("compare", "", if is_alone { "Compare" } else { "Stop comparing" }));
+    // A paste anywhere on the page needs a control to go to.
+    let receiver =
+        Element::new("span").with("data-control", "paste").with("data-paste", "").with("hidden", "");
+    let bar = tag("div", "wrap")
+        .child(sentence)
+        .child(buttons)
+        .children((panel != Some(Panel::Paste)).then_some(receiver));
+    tag("div", "tool").with("role", "group").with("aria-label", "Your setup").child(bar)
+}
+
+fn select(control: &str, at: usize, label: &str) -> Element {
+    let label = if at > 0 { format!("{label} of setup {}", at + 1) } else { label.into() };
+    Element::new("select").with("data-control", format!("{control}@{at}")).with("aria-label", label)
+}
+
+fn nodes(setup: &Setup, at: usize) -> Element {
+    let count = setup.scenario.now().nodes().len();
+    let is_possible = |size: &usize| {
+        setup.system().is_none_or(|chosen| Abilities::of(chosen.system()).nodes.contains(size))
+    };
+    let sizes = distinct(SIZES.into_iter().filter(is_possible).chain([count])).into_iter();
+    select("nodes", at, "Nodes").children(
+        sizes.map(|size| option(&size.to_string(), several(size as u32, "node", "nodes"), size == count)),
+    )
+}
+
+fn system(setup: &Setup, at: usize) -> Element {
+    let (chosen, replication) = (setup.system(), setup.scenario.experiment().replication());
+    let real = real_systems::all().map(|system| match chosen.filter(|chosen| chosen.system() == system) {
+        Some(chosen) => option(system.id, chosen.title(), true),
+        None => option(system.id, SystemConfig::new(system).title(), false),
+    });
+    let kinds = TEXTBOOK.into_iter().chain((replication == Replication::Single).then_some(replication));
+    let general =
+        kinds.map(|kind| option(kind.id(), textbook(kind).into(), chosen.is_none() && kind == replication));
+    let group = |label| Element::new("optgroup").with("label", label);
+    select("system", at, "System")
+        .child(group("Real systems").children(real))
+        .child(group("Textbook models").children(general))
+}
+
+/// One setting with its control.
+struct Line {
+    name: String,
+    effect: String,
+    control: Element,
+    /// True if it fits into the sentence.
+    is_main: bool,
+}
+
+fn settings(setup: &Setup, at: usize) -> Vec<Line> {
+    let Some(chosen) = setup.system().map(|chosen| as_written(&setup.scenario, chosen)) else {
+        return rules(setup, at);
+    };
+    let line = |row: Row| Line {
+        name: row
+            .name
+            .replace("Consistency level of writes", "writing at")
+            .replace("Consistency level of reads", "reading at"),
+        control: field(&format!("set {}@{at}", row.key), &row),
+        is_main: row.has_effect && row.name.len() <= LONGEST_MAIN_NAME,
+        effect: row.effect,
+    };
+    rows(&chosen, None).into_iter().map(line).collect()
+}
+
+/// The rules of a textbook model that can change a guarantee.
+fn rules(setup: &Setup, at: usize) -> Vec<Line> {
+    let (scenario, values) = (&setup.scenario, rule_values(&setup.scenario));
+    let main: &[&str] = match scenario.experiment().traits().family {
+        Family::Leader => &[key::ACK, key::READS],
+        Family::Leaderless => &[key::W, key::R],
+        Family::MultiLeader => &[key::CONFLICT],
+        Family::Raft => &[key::READ],
+    };
+    let line = |changes: &[Change]| {
+        let (setting, _) = Setting::find(changes[0].key)?;
+        let now = scenario.setting(setting.key);
+        let mut offered: Vec<&str> = changes.iter().map(|change| change.value.as_str()).collect();
+        offered.extend((!offered.contains(&now.as_str())).then_some(now.as_str()));
+        let options =
+            offered.into_iter().map(|value| option(value, value.replace(['.', '-'], " "), value == now));
+        let control = select(&format!("rule {}", setting.key), at, setting.names[0]).children(options);
+        Some(Line {
+            name: setting.names[0].into(),
+            effect: setting.help.into(),
+            control,
+            is_main: main.contains(&setting.key),
+        })
+    };
+    values.chunk_by(|one, next| one.key == next.key).filter_map(line).collect()
+}
+
+/// `text` is the setup as the reader can edit it.
+pub(super) fn panel(panel: Panel, setups: &[Setup], text: &str) -> Element {
+    if panel == Panel::Paste {
+        let field =
+            Element::new("textarea").with("data-control", "paste").with("data-paste", "").with("rows", "6");
+        return tag("div", "paste")
+            .child(Element::new("p").with_text(
+                "Paste a server’s configuration, a Compose file, Helm values or a scenario text, or edit these lines. Nothing leaves this tab.",
+            ))
+            .child(field.with("aria-label", "Your configuration").with("spellcheck", "false").with_text(text.to_owned()))
+            .child(button("paste", "", "Use these settings").with("data-field", ".paste textarea"));
+    }
+    let item = |line: Line| {
+        let texts = Element::new("div")
+            .child(Element::new("code").with_text(line.name))
+            .child(prose(Element::new("p"), &line.effect));
+        Element::new("li").child(texts).child(line.control)
+    };
+    let list = |(at, setup): (usize, &Setup)| {
+        let title = setup
+            .system()
+            .map_or_else(|| textbook(setup.scenario.experiment().replication()).into(), SystemConfig::title);
+        tag("section", "settings")
+            .child(Element::new("h2").with_text(format!("Settings: {title}")))
+            .child(Element::new("ul").children(settings(setup, at).into_iter().map(item)))
+    };
+    tag("div", "all-settings").children(setups.iter().enumerate().map(list))
+}

@@ -1,0 +1,64 @@
+//! The parts below the list: what the search tried, and the incidents that real systems are known for.
+
+use super::setup::Setup;
+use crate::{
+    picture::Element,
+    systems::{self, Trial},
+    text::{in_words_of, several},
+    tool::tags::tag,
+};
+use quorate_ask_figure::Survey;
+use quorate_model::real_systems::{Incident, SystemConfig};
+
+const TRIED: [&str; 4] = [
+    "One client writes, deletes or reads a key, and another looks on. Around that, nodes crash, lose power or freeze, the network splits, or a clock is wrong.",
+    "Lag below every timeout is no failure, and neither is one late answer. A message that a crashing node hadn’t sent yet is part of that crash.",
+    "Writes stop if no node confirms one after all timeouts have passed. The pause of a failover doesn’t count.",
+    "“Not found” is green only where a rule says why.",
+];
+
+pub(super) fn basis(survey: &Survey) -> Element {
+    let columns = survey.columns();
+    let runs: u32 = columns.iter().filter_map(|column| column.study()).map(|study| study.runs()).sum();
+    let deeper = Element::new("a").with("href", "../break/").with_text("Search deeper");
+    let more = Element::new("p")
+        .with_text(format!("This page has simulated {}. ", several(runs, "run", "runs")))
+        .child(deeper)
+        .with_text(" tries every timing of a few failures, on a textbook cluster.");
+    let tried = Element::new("details")
+        .child(Element::new("summary").with_text("What we tried"))
+        .children(TRIED.map(|text| Element::new("p").with_text(text)))
+        .child(more);
+    let summary =
+        "Each answer names the least that was enough in our simulation. Real servers can fail in more ways.";
+    tag("div", "basis").child(Element::new("p").with_text(summary)).child(tried)
+}
+
+pub(super) fn incidents(setups: &[Setup]) -> Element {
+    let mut systems: Vec<&SystemConfig> = setups.iter().filter_map(Setup::system).collect();
+    systems.dedup_by_key(|chosen| chosen.system());
+    tag("div", "wrap known").children(systems.into_iter().filter_map(incidents_of))
+}
+
+fn incidents_of(chosen: &SystemConfig) -> Option<Element> {
+    let system = chosen.system();
+    let link = |href: String, title: String| {
+        Element::new("li").child(Element::new("a").with("href", href).with_text(title))
+    };
+    let incident = |incident: &Incident| {
+        link(systems::link(system, incident), in_words_of(system.words, incident.title))
+    };
+    let own = system.example().is_none().then(|| {
+        let address = Trial { chosen: chosen.clone(), ..Trial::read(&format!("sys={}", system.id)) }
+            .corrected()
+            .address();
+        link(format!("#{address}"), "Play a failure of your choice, or forecast a year".into())
+    });
+    let check =
+        system.has_status_check().then(|| link("#check=postgresql".into(), "Check your own server".into()));
+    let items: Vec<Element> =
+        system.manual().incidents.iter().map(incident).chain(own).chain(check).collect();
+    let heading = Element::new("h2").with_text(format!("Known from {}", system.name));
+    (!items.is_empty())
+        .then(|| Element::new("section").child(heading).child(Element::new("ul").children(items)))
+}

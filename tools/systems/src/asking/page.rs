@@ -1,0 +1,222 @@
+//! The state of the page, and its HTML elements.
+
+use super::{
+    bar::{self, Panel},
+    basis,
+    setup::{FIRST, Setup, first_error, text_of},
+};
+use crate::{
+    picture::Element,
+    systems,
+    text::capital,
+    tool::{Command, Tool, tags::tag},
+};
+use quorate_ask_figure::{Surface, Survey, elements};
+use quorate_kit::notation::{Question, never_line};
+use quorate_model::{
+    scenario::{Edit, Scenario, key, parse},
+    util::Named,
+};
+
+pub enum Page {
+    Asking(Box<Asking>),
+    Incident(Box<systems::Page>),
+}
+
+impl Default for Page {
+    fn default() -> Self {
+        Page::new("")
+    }
+}
+
+impl Page {
+    pub fn new(address: &str) -> Page {
+        let address = address.trim_start_matches(['#', '?']);
+        let asks = address
+            .split('&')
+            .any(|field| matches!(field.split_once('='), Some((key::SYMPTOM | key::NEVER, _))));
+        if address.is_empty() || asks {
+            Page::Asking(Asking::at(address).into())
+        } else {
+            Page::Incident(systems::Page::new(address).into())
+        }
+    }
+}
+
+impl Tool for Page {
+    fn go_to(&mut self, address: &str) {
+        *self = Page::new(address);
+    }
+
+    fn address(&self) -> String {
+        match self {
+            Page::Asking(page) => page.address(),
+            Page::Incident(page) => page.address(),
+        }
+    }
+
+    fn use_control(&mut self, name: &str, value: &str) -> Option<Command> {
+        match self {
+            Page::Asking(page) => page.use_control(name, value),
+            Page::Incident(page) => page.use_control(name, value),
+        }
+    }
+
+    fn work(&mut self) -> bool {
+        match self {
+            Page::Asking(page) => page.survey.work(),
+            Page::Incident(page) => page.work(),
+        }
+    }
+
+    fn elements(&self) -> Vec<Element> {
+        match self {
+            Page::Asking(page) => page.elements(),
+            Page::Incident(page) => page.elements(),
+        }
+    }
+}
+
+pub struct Asking {
+    survey: Survey,
+    setups: Vec<Setup>,
+    panel: Option<Panel>,
+    /// The reader's last paste, until a control changes the setup.
+    pasted: Option<String>,
+    /// Why the last input changed nothing.
+    refusal: Option<String>,
+    is_playing: bool,
+}
+
+impl Asking {
+    fn at(address: &str) -> Self {
+        if address.is_empty() {
+            return Asking::of(Question::read(FIRST).expect("the first setup is valid"));
+        }
+        let parsed = parse(address);
+        let problem = parsed.problems.iter().find(|problem| problem.field != "v");
+        let refusal = problem.map(|problem| format!("A part of this link is left out. {problem}."));
+        Asking { refusal, ..Asking::of(Question::of(&parsed.scenario)) }
+    }
+
+    fn of(question: Question) -> Self {
+        let label = |at| question.scenario.narration().label(at).map(String::from);
+        let setup = |(at, scenario)| Setup { scenario, label: label(at) };
+        let setups = question.setups().into_iter().enumerate().map(setup).collect();
+        Asking {
+            survey: Survey::new(question),
+            setups,
+            panel: None,
+            pasted: None,
+            refusal: None,
+            is_playing: false,
+        }
+    }
+
+    /// The link can't hold the lines that we don't simulate, so it only says that there were some.
+    fn scenario(&self) -> Scenario {
+        let question = &self.survey.question;
+        let mut edits =
+            vec![Edit::set(key::SYMPTOM, self.survey.chosen().map_or("all", |row| row.symptom.id()))];
+        edits.extend(
+            question
+                .ignored
+                .iter()
+                .any(|ignored| ignored.line.is_some())
+                .then(|| Edit::set(key::LOOSE, "on")),
+        );
+        question.scenario.with_edits(&edits).unwrap_or_else(|_| question.scenario.clone())
+    }
+
+    fn address(&self) -> String {
+        self.scenario().params()
+    }
+
+    fn use_control(&mut self, name: &str, value: &str) -> Option<Command> {
+        (self.refusal, self.is_playing) = (None, name == "play");
+        let (control, at) =
+            name.split_once('@').map_or((name, 0), |(control, at)| (control, at.parse().unwrap_or(0)));
+        let outcome = match control {
+            "play" => Ok(()),
+            "row" => {
+                self.survey.choose(value);
+                Ok(())
+            }
+            "panel" => {
+                self.panel = Panel::named(value).filter(|panel| self.panel != Some(*panel));
+                return (self.panel == Some(Panel::Paste)).then_some(Command::Focus("textarea"));
+            }
+            "paste" => self.paste(value),
+            _ => self.edited(control, at, value).and_then(|setups| self.show(&setups, control == "system")),
+        };
+        self.refusal = outcome.err();
+        None
+    }
+
+    fn paste(&mut self, text: &str) -> Result<(), String> {
+        if self.pasted.as_deref() == Some(text) || text.trim().is_empty() {
+            return Ok(());
+        }
+        let question = Question::read(text).map_err(|errors| {
+            self.panel = Some(Panel::Paste);
+            first_error(errors)
+        })?;
+        *self = Asking { pasted: Some(text.into()), ..Asking::of(question) };
+        Ok(())
+    }
+
+    fn edited(&self, control: &str, at: usize, value: &str) -> Result<Vec<Setup>, String> {
+        let mut setups = self.setups.clone();
+        let setup = setups.get(at).ok_or("there is no such setup")?;
+        match control.split_once(' ').unwrap_or((control, "")) {
+            ("system", _) => setups[at] = setup.switched(value)?,
+            ("nodes", _) => {
+                setups[at] = setup.resized(value.parse().map_err(|_| "that is no number of nodes")?)?
+            }
+            ("set", own_key) => setups[at] = setup.tuned(own_key, value)?,
+            ("rule", key) => setups[at] = setup.with(key, value)?,
+            ("compare", _) if setups.len() > 1 => setups.truncate(1),
+            ("compare", _) => setups.push(setup.switched(bar::rival(setup))?),
+            ("apply", _) => {
+                let (row, scenario) =
+                    self.survey.open().zip(self.survey.cured()).ok_or("there is nothing to apply")?;
+                setups[row.column].scenario = scenario;
+            }
+            _ => return Err(format!("there is no control {control}")),
+        }
+        Ok(setups)
+    }
+
+    /// The warnings about a paste stay, until the reader chooses another system.
+    fn show(&mut self, setups: &[Setup], is_new_system: bool) -> Result<(), String> {
+        let old = &self.survey.question;
+        let nevers = old.scenario.added().nevers.iter().map(|never| never_line(*never));
+        let open = self.survey.chosen().map(|row| format!("symptom: {}", row.symptom.id()));
+        let lines: Vec<String> = [text_of(setups)].into_iter().chain(nevers).chain(open).collect();
+        let mut question = Question::read(&lines.join("\n")).map_err(first_error)?;
+        // The page lists a system's settings whether or not they matter right now.
+        question.ignored.retain(|ignored| ignored.line.is_none());
+        if !is_new_system {
+            let is_of_paste = |line: &Option<String>| line.is_some() || old.scenario.added().is_read_loosely;
+            question.ignored.extend(old.ignored.iter().filter(|ignored| is_of_paste(&ignored.line)).cloned());
+        }
+        *self = Asking { panel: self.panel, ..Asking::of(question) };
+        Ok(())
+    }
+
+    fn elements(&self) -> Vec<Element> {
+        let refusal = self
+            .refusal
+            .as_ref()
+            .map(|why| tag("p", "refusal").with("role", "alert").with_text(capital(why)));
+        let text = self.pasted.clone().unwrap_or_else(|| text_of(&self.setups));
+        let answers = tag("div", if self.setups.len() > 1 { "wrap asking two" } else { "wrap asking" })
+            .child(Element::new("h1").with_text("What can go wrong?"))
+            .children(elements(&self.survey, Surface::Page { is_playing: self.is_playing }))
+            .child(basis::basis(&self.survey));
+        let panel = tag("div", "wrap asked")
+            .children(refusal)
+            .children(self.panel.map(|panel| bar::panel(panel, &self.setups, &text)));
+        vec![bar::bar(&self.setups, self.panel), panel, answers, basis::incidents(&self.setups)]
+    }
+}

@@ -1,0 +1,91 @@
+//! One setup as the reader edits it. It is a list of lines, so that a change brings along whatever a text derives from it.
+
+use quorate_ask_figure::engine::retuned;
+use quorate_kit::notation::{Question, Remark, to_text};
+use quorate_model::{
+    real_systems::{SystemConfig, find},
+    scenario::{Asking, Edit, Scenario},
+};
+
+/// The setup of a page without an address.
+pub(super) const FIRST: &str = "system: postgresql";
+/// The lines that say nothing about the servers, and can't go under a setup.
+const OF_PAGE: [&str; 5] = ["view:", "run for:", "read loosely:", "title:", "theme:"];
+
+#[derive(Clone, Debug)]
+pub(super) struct Setup {
+    pub(super) scenario: Scenario,
+    /// The author's name for it.
+    pub(super) label: Option<String>,
+}
+
+impl Setup {
+    /// The error is a sentence for the reader.
+    pub(super) fn read(text: &str) -> Result<Setup, String> {
+        Ok(Setup { scenario: Question::read(text).map_err(first_error)?.scenario, label: None })
+    }
+
+    pub(super) fn system(&self) -> Option<&SystemConfig> {
+        self.scenario.modes()[0].system.as_ref()
+    }
+
+    pub(super) fn lines(&self) -> Vec<String> {
+        let text = to_text(&Question::asking(&self.scenario.bare_setup()));
+        let is_setting =
+            |line: &&str| line.contains([':', '=']) && !OF_PAGE.iter().any(|name| line.starts_with(name));
+        text.lines().filter(is_setting).map(String::from).collect()
+    }
+
+    /// Another system, by its id, or a kind of replication. It keeps the number of nodes, if the reader has changed that.
+    pub(super) fn switched(&self, choice: &str) -> Result<Setup, String> {
+        let name = if find(choice).is_some() { "system" } else { "replication" };
+        let plain = Setup::read(&format!("{name}: {choice}"))?;
+        let is_resized = self.lines().iter().any(|line| line.starts_with("nodes:"));
+        Ok(if is_resized { plain.resized(self.scenario.now().nodes().len()).unwrap_or(plain) } else { plain })
+    }
+
+    pub(super) fn resized(&self, nodes: usize) -> Result<Setup, String> {
+        let has_site_per_node = self.scenario.now().dcs().len() == self.scenario.now().nodes().len();
+        let is_size =
+            |line: &str| line.starts_with("nodes:") || has_site_per_node && line.starts_with("data centres:");
+        let mut lines = self.lines();
+        lines.retain(|line| !is_size(line));
+        lines.push(format!("nodes: {nodes}"));
+        Ok(Setup { label: self.label.clone(), ..Setup::read(&lines.join("\n"))? })
+    }
+
+    /// Changes one of the system's own settings. It replaces a general line that says the same.
+    pub(super) fn tuned(&self, own_key: &str, value: &str) -> Result<Setup, String> {
+        let mut chosen = self.system().ok_or("there is no such setting")?.clone();
+        chosen.set(own_key, value)?;
+        let scenario = retuned(&self.scenario, &chosen).ok_or("the server wouldn’t start with this value")?;
+        Ok(Setup { scenario, ..self.clone() })
+    }
+
+    pub(super) fn with(&self, key: &str, value: &str) -> Result<Setup, String> {
+        let scenario = self.scenario.with_edit(&Edit::set(key, value))?.without_earlier_cluster();
+        Ok(Setup { scenario, ..self.clone() })
+    }
+}
+
+pub(super) fn first_error(errors: Vec<Remark>) -> String {
+    let Some(Remark { line, message, suggestion, .. }) = errors.into_iter().next() else {
+        return String::new();
+    };
+    format!("Line {line}: {message}{}", suggestion.map(|fix| format!(" Try: {fix}")).unwrap_or_default())
+}
+
+/// The text of one setup, or of several side by side.
+pub(super) fn text_of(setups: &[Setup]) -> String {
+    let block = |setup: &Setup| {
+        let name =
+            setup.label.as_ref().map(|label| format!(" \"{}\"", label.replace('"', "’"))).unwrap_or_default();
+        format!("setup{name}:\n  {}", setup.lines().join("\n  "))
+    };
+    match setups {
+        [only] => {
+            Some(only.lines().join("\n")).filter(|text| !text.is_empty()).unwrap_or_else(|| "nodes: 3".into())
+        }
+        _ => setups.iter().map(block).collect::<Vec<_>>().join("\n"),
+    }
+}

@@ -1,0 +1,78 @@
+use super::Page;
+use crate::{picture::to_html, tool::Tool};
+
+fn after(address: &str, controls: &[(&str, &str)]) -> Page {
+    let mut page = Page::new(address);
+    page.finish();
+    for (name, value) in controls {
+        page.use_control(name, value);
+        page.finish();
+    }
+    page
+}
+
+fn html(page: &Page) -> String {
+    page.elements().iter().map(to_html).collect()
+}
+
+#[test]
+fn the_page_opens_on_the_worst_symptom_and_its_cure_makes_that_harder() {
+    let first = html(&after("", &[]));
+    assert!(first.contains("<b>an acknowledged write can be lost with one crash.</b>"), "{first}");
+    assert!(first.contains("A read returns old data: Yes, through the lost write"));
+    assert!(!first.contains("Only"));
+    let cured = html(&after("", &[("apply", "")]));
+    assert!(!cured.contains("An acknowledged write is lost: Yes, with one crash"), "{cured}");
+}
+
+#[test]
+fn not_found_is_green_only_with_a_rule() {
+    let marks = |address| {
+        let page = html(&after(address, &[]));
+        let (_, row) = page.split_once("An acknowledged write is lost: Not found").expect("no write is lost");
+        row.split('"').find(|class| class.starts_with("outcome-mark")).map(String::from)
+    };
+    assert_eq!(marks("s=blank&sys=etcd&symptom=all").as_deref(), Some("outcome-mark ruled-out"));
+    assert_eq!(marks("s=blank&sys=postgresql&set=sm.on&symptom=all").as_deref(), Some("outcome-mark unseen"));
+}
+
+#[test]
+fn every_state_comes_back_from_its_address() {
+    let steps: [&[(&str, &str)]; 6] = [
+        &[("system@0", "cassandra"), ("set w@0", "QUORUM"), ("nodes@0", "5"), ("row", "old-read 0")],
+        &[("compare", ""), ("nodes@1", "5"), ("set w@1", "1")],
+        &[("compare", ""), ("system@1", "etcd"), ("system@0", "couchdb")],
+        &[("system@0", "leaderless"), ("rule w@0", "1")],
+        &[("system@0", "multi"), ("nodes@0", "2")],
+        &[("system@0", "kafka"), ("compare", ""), ("system@1", "kafka"), ("set acks@1", "1")],
+    ];
+    for controls in steps {
+        let page = after("", controls);
+        assert!(
+            !html(&page).contains("refusal") && !html(&page).contains("unheeded"),
+            "{controls:?}: {}",
+            html(&page)
+        );
+        assert_eq!(html(&after(&page.address(), &[])), html(&page), "{controls:?}");
+    }
+}
+
+#[test]
+fn a_pasted_line_that_is_not_simulated_is_named_and_the_link_remembers_it() {
+    let page = after("", &[("paste", "synchronous_commit = on\nfsync = off\n")]);
+    assert!(html(&page).contains("<code>fsync = off</code>"), "{}", html(&page));
+    assert!(html(&after(&page.address(), &[])).contains("may not hold for your servers"));
+}
+
+#[test]
+fn a_wrong_paste_keeps_the_setup_and_says_why() {
+    let page = after("", &[("system@0", "kafka"), ("paste", "system: kafka\nacks = many")]);
+    assert!(html(&page).contains("Line 2:") && page.address().contains("sys=kafka"), "{}", html(&page));
+}
+
+#[test]
+fn a_link_to_an_incident_opens_that_incident() {
+    for address in ["sys=kafka&what=crash", "what=power", "check=postgresql"] {
+        assert!(matches!(Page::new(address), Page::Incident(_)), "{address}");
+    }
+}
