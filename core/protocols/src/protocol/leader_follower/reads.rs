@@ -12,9 +12,10 @@
 //!
 //! Simplified: for a linearizable read, `MongoDB` writes an empty entry and waits until a majority has it. We use heartbeats
 //! instead. A new `MongoDB` leader also starts with an empty entry. We skip that, so entries from earlier leaders count
-//! immediately.
+//! immediately, and a replica that has reached the start of a timeline counts as having that entry.
 
 use super::{
+    Reads,
     message::{Body, LogPosition},
     replica::{Effects, Replica, Role},
 };
@@ -96,7 +97,26 @@ impl Replica {
     }
 
     fn is_ready(&self, read: &WaitingRead) -> bool {
-        self.unconfirmed(read).is_none() && self.readable_position() >= read.min_position
+        self.unconfirmed(read).is_none() && self.cluster_time() >= read.min_position
+    }
+
+    /// The position that a causal read compares with its session's. `MongoDB` compares timestamps, and a new primary's empty entry is
+    /// later than the writes that it rolls back. So a session doesn't wait for such a write, and misses it.
+    fn cluster_time(&self) -> LogPosition {
+        let readable = self.readable_position();
+        if !self.setup.is_replica_set() {
+            return readable;
+        }
+        LogPosition { timeline: self.log.history.timeline_at(readable.position + 1), ..readable }
+    }
+
+    /// True if a read has waited at a paused primary, and is served before that steps down. On real servers, the step-down
+    /// interrupts only the writes and the linearizable reads.
+    pub(super) fn reads_before_step_down(&self, effects: &Effects) -> bool {
+        let rules = &self.setup.rules;
+        rules.concern != ReadConcern::Linearizable
+            && rules.reads != Reads::Followers
+            && self.has_overslept(effects)
     }
 
     /// For a linearizable read, the members that have confirmed this leader since it arrived, if they are too few.

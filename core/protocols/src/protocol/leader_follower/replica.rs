@@ -81,6 +81,8 @@ pub(super) struct Replica {
     pub(super) closed_until_ns: u64,
     /// True from a follower's restart until it hears from a leader.
     pub(super) is_unsynced: bool,
+    /// When this replica last stepped down later than its lease ended, because it was paused.
+    pub(super) late_step_down_ns: Option<u64>,
     random: Random,
 }
 
@@ -158,6 +160,7 @@ impl Replica {
             stop_ns: None,
             closed_until_ns: 0,
             is_unsynced: false,
+            late_step_down_ns: None,
             random,
             setup,
         }

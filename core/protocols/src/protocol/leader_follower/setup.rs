@@ -1,4 +1,4 @@
-use super::{Bug, Elect, InSyncRules, Judge, Quirks, ReadConcern, Rules, Store, Waits};
+use super::{Bug, Elect, InSyncRules, Judge, Quirks, ReadConcern, Rules, Store, Voters, Waits};
 use crate::{
     failure_detector::Detector,
     protocol::{Behaviour, Roster},
@@ -78,6 +78,11 @@ impl Setup {
     /// True if the servers choose the leader among themselves, so that a client has to ask them who it is.
     pub(super) const fn has_elections(&self) -> bool {
         self.quirks.voters.is_some() || !self.quirks.electors.is_empty()
+    }
+
+    /// True for a MongoDB replica set whose members elect their primary.
+    pub(super) const fn is_replica_set(&self) -> bool {
+        matches!(self.quirks.voters, Some(Voters::Members))
     }
 
     /// The time until the first round begins.

@@ -122,6 +122,10 @@ impl Replica {
             follower.session = Some(session);
             follower.out_of_order.clear();
         }
+        if self.setup.is_replica_set() {
+            // A causal read may have waited only for the new timeline.
+            self.answer_reads(effects);
+        }
         true
     }
 

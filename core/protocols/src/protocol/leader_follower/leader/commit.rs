@@ -3,7 +3,7 @@
 use super::PendingWrite;
 use crate::{
     protocol::leader_follower::{
-        Bug, Reads, Rules, Stage, Store, Waits,
+        Bug, ReadConcern, Reads, Rules, Stage, Store, Waits,
         message::{Body, LogPosition},
         progress::confirmed_by,
         replica::{Effects, Replica, Role, timer},
@@ -109,7 +109,7 @@ impl Replica {
         }
     }
 
-    /// Advances the last position that a majority has, and tells the followers about it if their reads depend on it.
+    /// Advances the last position that a majority has, and tells the followers about it if reads can depend on it.
     fn raise_majority_index(&mut self, effects: &mut Effects) {
         let Role::Leader(leader) = &self.role else { return };
         if !self.setup.tracks_majority() {
@@ -120,7 +120,10 @@ impl Replica {
             0 => self.log.persisted(),
             _ => confirmed_by(needed, &leader.followers, self.majority_index).min(self.log.persisted()),
         };
-        if self.learn_majority_index(confirmed, effects) && self.setup.rules.reads != Reads::Leader {
+        // A real primary ends its secondaries' wait for more oplog when its commit point moves, so its successor knows that point.
+        let tells_at_once = self.setup.rules.reads != Reads::Leader
+            || (self.setup.is_replica_set() && self.setup.rules.concern == ReadConcern::Majority);
+        if self.learn_majority_index(confirmed, effects) && tells_at_once {
             self.ask_followers(effects);
         }
     }

@@ -172,6 +172,12 @@ impl Replica {
         }
     }
 
+    /// True at the instant at which a MongoDB primary wakes from a pause that has outlasted its lease, even once it has stepped down.
+    pub(crate) fn has_overslept(&self, effects: &Effects) -> bool {
+        self.setup.is_replica_set()
+            && (self.lease_left_ns(effects) < 0 || self.late_step_down_ns == Some(effects.now_ns()))
+    }
+
     /// Starts or stops serving requests, according to the lease. Returns true if the leader serves them.
     pub(super) fn enforce_lease(&mut self, effects: &mut Effects) -> bool {
         let Fence::Lease(_) = self.setup.rules.fence else { return true };

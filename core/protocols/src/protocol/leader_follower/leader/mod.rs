@@ -360,6 +360,9 @@ impl Replica {
     /// Stops leading. Clients that are still waiting get no response and time out: their writes may or may not survive.
     pub(super) fn step_down(&mut self, reason: Reason, effects: &mut Effects) {
         if matches!(self.role, Role::Leader(_)) {
+            if self.has_overslept(effects) {
+                self.late_step_down_ns = Some(effects.now_ns());
+            }
             self.decide(Decision::StepsDown, reason, effects);
             effects.note(EventKind::StepsDown { partition: self.partition, epoch: self.epoch });
             // MongoDB interrupts the writes that wait for their write concern, so its driver looks for a new primary at once.

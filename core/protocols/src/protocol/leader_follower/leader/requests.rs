@@ -47,10 +47,13 @@ impl Replica {
         min_position: LogPosition,
         effects: &mut Effects,
     ) {
+        let is_read = request.kind == OpKind::Get;
+        if is_read && self.reads_before_step_down(effects) {
+            return self.serve_read(client, op, request, min_position, effects);
+        }
         if !matches!(self.role, Role::Leader(_)) {
             return self.on_request_as_follower(client, op, request, min_position, effects);
         }
-        let is_read = request.kind == OpKind::Get;
         let has_lease = self.check_lease(effects);
         if !has_lease && is_read && self.setup.rules.reads_need_no_leader() {
             return self.serve_read(client, op, request, min_position, effects);
