@@ -30,7 +30,7 @@ fn a_run_that_uses_more_than_its_system_declares_is_a_textbook_model_and_says_wh
         ("mongodb / nodes: 1 / members[0].priority = 0", "no member can become the primary"),
         ("kafka / at 3 s n1 crashes / at 4 s n2 is promoted", "chooses the successor"),
         ("hdfs / copies: 1", "only as many DataNodes"),
-        ("cockroachdb / at 0 s the clock of n2 is 5 s behind", "Textbook model, not CockroachDB."),
+        ("dynamodb-table / at 0 s the clock of n2 is 5 s behind", "how AWS times it"),
     ];
     for (lines, reason) in texts {
         let answer = Answer::of(&format!("system: {lines} / {WRITE} / expect no lost write"));
@@ -94,6 +94,69 @@ fn a_delay_that_a_real_system_takes_otherwise_is_named_and_decides_nothing() {
             "{}",
             answer.words()
         );
+    }
+}
+
+fn is_left_open(text: &str, note: &str) -> bool {
+    let answer = Answer::of(text);
+    assert_ne!(answer.evidence(), "textbook", "{text}");
+    assert_eq!(
+        answer.second.contains(note),
+        answer.checks[0].starts_with("Can’t tell"),
+        "{}",
+        answer.words()
+    );
+    answer.second.contains(note)
+}
+
+#[test]
+fn a_wrong_clock_leaves_reads_open_only_where_the_real_system_reacts_to_it() {
+    let texts = [
+        ("cockroachdb / at 2 s the clock of n2 is 5 s behind", true),
+        ("cockroachdb / clock skew of n1: 300 ms / at 2 s the clock of n2 is 300 ms behind", true),
+        ("cockroachdb / clock drift of n2: 10000", true),
+        ("cockroachdb / at 2 s the clock of n2 is 300 ms behind", false),
+        ("cockroachdb / at 2 s the clock of Ann is 5 s behind", false),
+        ("postgresql / at 2 s the clock of n1 is 15 s behind", true),
+        ("postgresql / at 2 s the clock of n1 is 5 s behind / at 3 s n1 pauses for 40 s", true),
+        ("postgresql / at 2 s the clock of n1 is 5 s behind", false),
+        ("postgresql / clock skew of n1: 60 s / at 3 s n3 crashes", false),
+        ("postgresql / Failover = none / at 2 s the clock of n1 is 15 s behind", false),
+    ];
+    for (lines, is_open) in texts {
+        let text = format!("system: {lines} / {WRITE} / at 60 s Ann reads x / expect no stale read");
+        let note = if lines.starts_with("postgresql") { "by the wall clock" } else { "stops itself" };
+        assert_eq!(is_left_open(&text, note), is_open, "{lines}");
+    }
+}
+
+#[test]
+fn a_write_that_survives_only_in_a_primarys_newest_journal_is_left_open() {
+    const RESTART: &str = "at 1.05 s n1 crashes / at 2 s n1 comes back";
+    const CUT: &str =
+        "at 0.9 s the link between n1 and n3 fails / at 1.04 s the link between n2 and n3 fails";
+    let texts = [
+        (format!("w = 2 / {CUT} / {RESTART}"), true),
+        (format!("w = 2 / j = true / {CUT} / {RESTART}"), false),
+        (format!("w = 2 / {RESTART}"), false),
+        (format!("w = 2 / {CUT} / at 1.5 s n1 crashes / at 2 s n1 comes back"), false),
+        // This write is rolled back anyway.
+        ("w = 1 / at 0.9 s the links between n1 and n2, n3 fail / at 1.05 s n1 crashes / at 30 s the network heals / at 31 s n1 comes back".into(), false),
+    ];
+    for (lines, is_open) in texts {
+        let text = format!("system: mongodb / run for: 60 s / {WRITE} / {lines} / expect no lost write");
+        assert_eq!(is_left_open(&text, "its last 100 ms."), is_open, "{lines}");
+    }
+}
+
+#[test]
+fn a_causal_read_at_a_replaced_primary_is_left_open_unless_its_concern_is_majority() {
+    for (concern, is_open) in [("local", true), ("majority", false)] {
+        let text = format!(
+            "system: mongodb / causalConsistency = true / readConcern = {concern} / {WRITE} / at 3 s n1 pauses for 29 s / \
+             at 28 s Ann writes x = 2 / at 31 s Ann reads x via n1 / expect no stale read"
+        );
+        assert_eq!(is_left_open(&text, "waits at the old primary"), is_open, "{concern}");
     }
 }
 

@@ -61,6 +61,10 @@ struct Limit {
 const REDIS: &[&str] = &["redis", "valkey", "redis-cluster"];
 const DATA: &[Question] = &[Losses, Reads, Agreement];
 const TENTH_NS: u64 = SECOND_NS / 10;
+/// The default of `loop_wait`. Patroni renews its lease in etcd at least every second round.
+const PATRONI_ROUND_NS: u64 = 10 * SECOND_NS;
+/// 80% of the default of `--max-offset`.
+const COCKROACH_FATAL_OFFSET_NS: u64 = 4 * TENTH_NS;
 
 const LIMITS: &[Limit] = &[
     Limit {
@@ -201,6 +205,16 @@ const LIMITS: &[Limit] = &[
     Limit {
         systems: &["postgresql"],
         is_touched: |run| {
+            let spare_ns = (run.chosen.number("ttl") * SECOND_NS).saturating_sub(2 * PATRONI_ROUND_NS);
+            run.chosen.get("fo") == "Patroni"
+                && run.clock_jumps_ns().any(|jump_ns| jump_ns >= spare_ns || run.has_absent_node())
+        },
+        overturns: &[Losses, Reads, Writers, Requests, Failovers],
+        sentence: "Unlike ours, a real Patroni times its checks by the wall clock, so a jump can delay them.",
+    },
+    Limit {
+        systems: &["postgresql"],
+        is_touched: |run| {
             run.chosen.get("sm") != "off" && run.chosen.number("count") > 1 && run.has_absent_node()
         },
         overturns: &[Losses, Reads, Requests],
@@ -311,11 +325,20 @@ const LIMITS: &[Limit] = &[
         is_touched: |run| {
             let stops = [EventKind::Crashed, EventKind::Killed];
             run.chosen.caveat(3).is_some()
-                && 2 * run.most_down() > run.nodes()
                 && stops.into_iter().any(|stop| run.follows_write(stop, TENTH_NS))
+                && (2 * run.most_down() > run.nodes() || run.relies_on_recent_flush(TENTH_NS))
         },
         overturns: DATA,
         sentence: "The journal is saved at once here, but a real crash can lose its last 100 ms.",
+    },
+    Limit {
+        systems: &["mongodb"],
+        is_touched: |run| {
+            (run.chosen.get("cc"), run.chosen.get("rc")) == ("true", "local")
+                && run.returns_to_replaced_leader()
+        },
+        overturns: &[Reads],
+        sentence: "Here a session waits at the old primary, but any write there can let a real one read old data.",
     },
     Limit {
         systems: &["etcd"],
@@ -342,6 +365,12 @@ const LIMITS: &[Limit] = &[
         is_touched: |run| run.is_down_for(300) && run.has_spare_node() && run.outages.len() > 1,
         overturns: &[Requests],
         sentence: "Moving replicas away from a dead node, after five minutes, is left out.",
+    },
+    Limit {
+        systems: &["cockroachdb"],
+        is_touched: |run| run.clock_spread_ns() >= COCKROACH_FATAL_OFFSET_NS,
+        overturns: &[Reads, Agreement, Writers, Requests, Failovers],
+        sentence: "A real node stops itself if its clock is 400 ms off, and can serve stale reads until then.",
     },
     Limit {
         systems: &["tidb"],

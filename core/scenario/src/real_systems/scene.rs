@@ -4,6 +4,7 @@ use super::SystemConfig;
 use crate::{
     protocol::Behaviour,
     scenario::{Pane, Scenario, Verb},
+    sim::Peer,
     storage::conflict::Conflict,
     trace::{
         Actor, ActorAt, Event, EventKind, NetworkSplit, OpKind, Operation, Outcome, StorageKind, TextAt,
@@ -12,7 +13,7 @@ use crate::{
     util::{IdMap, NodeId, SECOND_NS, distinct},
 };
 use alloc::vec::Vec;
-use core::ops::Range;
+use core::{iter, ops::Range};
 
 pub(super) struct Scene<'a> {
     pub(super) scenario: &'a Scenario,
@@ -305,6 +306,91 @@ impl<'a> Scene<'a> {
             .map(|line| line.at_ns)
             .max()
             .is_some_and(|last_ns| self.failures_of_leader().any(|at_ns| at_ns <= last_ns))
+    }
+
+    /// True if a node stops at most `span_ns` after it has acknowledged a write, and comes back with it while the other copies are
+    /// in doubt: none has got the write, or another node is absent too.
+    pub(super) fn relies_on_recent_flush(&self, span_ns: u64) -> bool {
+        let has_other_failure = self.outages.len() > 1
+            || !self.trace.splits.is_empty()
+            || self.times_of(EventKind::Paused).next().is_some();
+        let mut returns = self.outages.iter().filter(|(.., to_ns)| *to_ns < self.trace.end_ns);
+        returns.any(|&(node, from_ns, to_ns)| {
+            let is_recent = |write: &&Operation| {
+                write.answered_by == Some(node)
+                    && write.done_ns().is_some_and(|ok_ns| (ok_ns..=ok_ns + span_ns).contains(&from_ns))
+            };
+            let is_copied = |write: &Operation| {
+                self.trace.events.iter().take_while(|event| event.at_ns < to_ns).any(|event| {
+                    matches!(event.what, EventKind::Received { position, .. } if Some(position) == write.position)
+                })
+            };
+            let rolls_back = self.trace.events.iter().any(|event| {
+                event.actor == node && event.at_ns >= to_ns && matches!(event.what, EventKind::Discarded { .. })
+            });
+            !rolls_back && self.writes().filter(is_recent).any(|write| has_other_failure || !is_copied(write))
+        })
+    }
+
+    /// True if a client has had an answer from a new leader, and then reads from an earlier one that hasn't stepped down yet.
+    pub(super) fn returns_to_replaced_leader(&self) -> bool {
+        let leading_since_ns = |node: ActorAt, at_ns: u64| {
+            let changes_role = |event: &&Event| {
+                use EventKind::{Crashed, Killed, Leads, StepsDown};
+                event.actor == node
+                    && event.at_ns <= at_ns
+                    && matches!(event.what, Leads { .. } | StepsDown { .. } | Killed | Crashed)
+            };
+            let last = self.trace.events.iter().rfind(changes_role)?;
+            matches!(last.what, EventKind::Leads { .. }).then_some(last.at_ns)
+        };
+        let mut requests = self.trace.messages.iter().filter(|message| message.topic == Topic::Request);
+        self.has_failover()
+            && requests.any(|request| {
+                let is_read = request.op.is_some_and(|op| self.trace.operation(op).kind == OpKind::Get);
+                let is_from_successor = |earlier: &Operation, old_ns: u64| {
+                    let done_ns = earlier.done_ns().filter(|done_ns| *done_ns <= request.sent_ns);
+                    let answer = earlier.answered_by.zip(done_ns).filter(|_| earlier.client == request.from);
+                    answer.and_then(|(node, done_ns)| leading_since_ns(node, done_ns)) > Some(old_ns)
+                };
+                is_read
+                    && leading_since_ns(request.to, request.sent_ns).is_some_and(|old_ns| {
+                        self.trace.operations.iter().any(|earlier| is_from_successor(earlier, old_ns))
+                    })
+            })
+    }
+
+    /// Each offset that a node's clock is set to, starting with the first.
+    fn clock_offsets_ns(&self, id: NodeId) -> impl Iterator<Item = i64> {
+        let own =
+            self.trace.events.iter().filter(move |event| self.trace.actor(event.actor) == Actor::Node(id));
+        let later =
+            own.filter_map(|event| if let EventKind::Skewed(ns) = event.what { Some(ns) } else { None });
+        iter::once(self.scenario.experiment().skew_ns(Peer::Node(id))).chain(later)
+    }
+
+    fn node_ids(&self) -> impl Iterator<Item = NodeId> {
+        self.scenario.now().nodes().iter().map(|node| node.id)
+    }
+
+    /// The size of each jump of a node's clock, in either direction.
+    pub(super) fn clock_jumps_ns(&self) -> impl Iterator<Item = u64> {
+        let steps =
+            self.node_ids().flat_map(|id| self.clock_offsets_ns(id).zip(self.clock_offsets_ns(id).skip(1)));
+        steps.map(|(before_ns, after_ns)| before_ns.abs_diff(after_ns)).filter(|jump_ns| *jump_ns > 0)
+    }
+
+    /// An upper bound on the difference between the clocks of two nodes during the run.
+    pub(super) fn clock_spread_ns(&self) -> u64 {
+        const MILLION: u64 = 1_000_000;
+        let extremes_ns = |id: NodeId| {
+            let drift_ppm = i64::from(self.scenario.experiment().drift_ppm(id));
+            let drift_ns = (self.trace.end_ns / MILLION).cast_signed().saturating_mul(drift_ppm);
+            self.clock_offsets_ns(id)
+                .flat_map(move |offset_ns| [offset_ns, offset_ns.saturating_add(drift_ns)])
+        };
+        let offsets_ns = || self.node_ids().flat_map(extremes_ns);
+        offsets_ns().max().unwrap_or(0).abs_diff(offsets_ns().min().unwrap_or(0))
     }
 
     /// True if two nodes take writes of one key.
