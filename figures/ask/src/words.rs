@@ -3,7 +3,7 @@
 use quorate_ask::{Answer, Budget, Calm, Cure, Doubt, Fault, Rule, Study, Symptom, Takes, Verdict};
 use quorate_kit::{
     notation::{Ignored, lines_of, never_line},
-    text::{capital, coarse, counted, joined, several},
+    text::{capital, duration, counted, joined, several},
 };
 use quorate_model::{
     real_systems::SystemConfig,
@@ -215,7 +215,7 @@ pub fn cure_result(before: Calm, cure: &Cure) -> String {
     };
     let times = [("write", before.write_ns, cure.calm.write_ns), ("read", before.read_ns, cure.calm.read_ns)];
     let prices = times.into_iter().filter_map(|(request, old, new)| {
-        let (old, new) = (coarse(old?), coarse(new?));
+        let (old, new) = (duration::coarse(old?), duration::coarse(new?));
         (old != new).then(|| format!("A {request} takes {new} instead of {old}."))
     });
     let is_news = |answer: &&Answer| answer.symptom != Symptom::FailedYetSaved;

@@ -235,6 +235,7 @@ const LIMITS: &[Limit] = &[
                 && run.clock_jumps_ns().any(|jump_ns| jump_ns >= spare_ns || run.has_absent_node())
         },
         overturns: &[Losses, Reads, Writers, Requests, Failovers],
+        real: Worse(&[Symptom::OldRead, Symptom::OwnWrite]),
         sentence: "Unlike ours, a real Patroni times its checks by the wall clock, so a jump can delay them.",
     },
     Limit {
@@ -377,6 +378,7 @@ const LIMITS: &[Limit] = &[
                 && run.returns_to_replaced_leader()
         },
         overturns: &[Reads],
+        real: Worse(READS),
         sentence: "Here a session waits at the old primary, but any write there can let a real one read old data.",
     },
     Limit {
@@ -413,6 +415,7 @@ const LIMITS: &[Limit] = &[
         systems: &["cockroachdb"],
         is_touched: |run| run.clock_spread_ns() >= COCKROACH_FATAL_OFFSET_NS,
         overturns: &[Reads, Agreement, Writers, Requests, Failovers],
+        real: Worse(READS),
         sentence: "A real node stops itself if its clock is 400 ms off, and can serve stale reads until then.",
     },
     Limit {

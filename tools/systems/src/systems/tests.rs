@@ -490,7 +490,7 @@ fn an_old_link_keeps_its_run_until_the_reader_asks_for_the_newest() {
 fn an_old_link_does_not_say_that_nothing_is_lost_where_the_corrected_run_loses_a_write() {
     let usual = Trial::read("sys=kafka&set=acks.1&what=split");
     let params = "timeout=5s&until=60s&do=1s.put.a.1_2s.cut.n1.w1_20s.put.b.2_40s.heal";
-    let incident = Box::leak(Box::new(quorate_model::real_systems::Incident { params, ..*usual.incident }));
+    let incident = Box::leak(Box::new(Incident { params, ..*usual.incident }));
     let old = Trial { incident, ..usual };
     let [old, new] =
         [old.clone(), old.corrected()].map(|it| Outcome::new(it).unwrap().headline().title.to_string());

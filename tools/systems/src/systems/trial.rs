@@ -131,7 +131,7 @@ impl Trial {
 
     /// The same trial in the corrected simulation.
     #[must_use]
-    pub(super) fn corrected(self) -> Trial {
+    pub(crate) fn corrected(self) -> Trial {
         Trial { behaviour: default_behaviour(true), ..self }
     }
 

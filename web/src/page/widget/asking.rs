@@ -43,7 +43,7 @@ pub(super) fn Asking(props: &AskingProps) -> Html {
     let draw = use_state(|| None::<&'static Draw>);
     let set_draw = draw.setter();
     let retry = use_loading(asking, Callback::from(move |loaded| set_draw.set(Some(loaded))));
-    draw.map_or_else(|| placeholder(retry), |draw| draw(props))
+    draw.map_or_else(|| placeholder(classes!("view"), retry), |draw| draw(props))
 }
 
 #[component]
