@@ -5,6 +5,7 @@
 
 mod access;
 mod address;
+mod ask;
 mod breaking;
 mod calm;
 mod causes;

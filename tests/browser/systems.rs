@@ -14,7 +14,7 @@ const SETTINGS: &str = "document.querySelector('.settings h2').textContent";
 
 #[test]
 fn another_system_meets_the_same_incident_and_the_address_keeps_it() -> Outcome {
-    let page = open("")?;
+    let page = open("#sys=postgresql")?;
     let before = page.js(&format!("return {TITLE}"))?;
     assert!(before.to_string().contains("PostgreSQL"), "{before}");
     choose(&page, "system", "mongodb")?;
@@ -38,7 +38,7 @@ fn another_system_meets_the_same_incident_and_the_address_keeps_it() -> Outcome 
 
 #[test]
 fn a_wrong_value_is_explained_next_to_its_setting() -> Outcome {
-    let page = open("")?;
+    let page = open("#sys=postgresql")?;
     choose(&page, "set ttl", "soon")?;
     page.wait(
         "the reason",
@@ -54,7 +54,7 @@ fn a_wrong_value_is_explained_next_to_its_setting() -> Outcome {
 
 #[test]
 fn a_year_is_forecast_from_the_readers_numbers() -> Outcome {
-    let page = open("")?;
+    let page = open("#sys=postgresql")?;
     choose(&page, "year servers", "2")?;
     page.wait("the forecast", "document.querySelector('.year h3')?.textContent.startsWith('Expect')")?;
     page.wait("its assumptions", "document.querySelectorAll('.year details li').length > 3")?;

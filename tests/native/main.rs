@@ -1,6 +1,7 @@
 //! Tests without a browser. Each module covers one topic: see `tests/README.md`.
 
 mod addresses;
+mod ask;
 mod behaviour;
 mod brevity;
 mod causes;

@@ -36,6 +36,24 @@ test("run says what happened and why, and its exit code follows the expectations
   assert.match(quorate(["run", `https://example.org/play/#${address}`]).stdout, /Met: expect a lost write/);
 });
 
+test("ask lists the symptoms, and its exit code follows the lines `expect never`", () => {
+  const exit = (input, ...never) => quorate(["ask", "-", ...never.flatMap((words) => ["--never", words])], input).status;
+  const { status, stdout } = quorate(["ask", "-", "--cures"], "system: kafka\nacks = 1\nexpect never a lost write with one crash");
+  assert.equal(status, 1);
+  assert.match(stdout, /An acknowledged write is lost +Yes, with one crash.*acks = all.*Not met.*crashes/s);
+  assert.equal(exit("system: kafka\nacks = 1"), 0);
+  assert.equal(exit("acks=all\nmin.insync.replicas=2\ndefault.replication.factor=3", "a lost write with one crash"), 0);
+  assert.equal(exit("system: kafka", "a fire"), 2);
+  assert.equal(exit("synchronous_commit = on\nfsync = off", "a lost write with no failure"), 3);
+});
+
+test("run judges `expect never` by the setup, and says if a run was lucky", () => {
+  const lucky = "system: kafka\nacks = 1\nat 1 s Ann writes x = 1\nat 2 s the leader crashes\n";
+  assert.match(quorate(["run", "-"], lucky).stdout, /Luck\n.*lost/);
+  assert.equal(quorate(["run", "-"], `${lucky}expect no lost write`).status, 0);
+  assert.equal(quorate(["run", "-"], `${lucky}expect never a lost write`).status, 1);
+});
+
 test("render draws the view that the scenario shows", () => {
   assert.equal(quorate(["render", "s=crash-modes", "-o", "crash.svg"]).status, 0);
   const svg = readFileSync(join(cwd, "crash.svg"), "utf8");

@@ -26,6 +26,20 @@ test("a right page is among the first three results for 85% of the questions", a
   assert.ok(questions.length >= 72 && missed.length <= 0.15 * questions.length, missed.join("\n"));
 });
 
+test("a system or a quorum with a symptom opens that row, with the settings that the question names", () => {
+  const opened = (words) => {
+    const { address } = finder.find(words).entries.slice(0, 3).find(({ kind }) => kind === "What can go wrong?");
+    const symptom = new URLSearchParams(address).get("symptom"), { ignored, answers } = quorate.ask(address.split("#")[1], { symptoms: [symptom] });
+    assert.deepEqual(ignored, [], words);
+    return [symptom, answers[0].needs];
+  };
+  assert.deepEqual(opened("can kafka lose messages with acks=1"), ["lost-write", "one-crash"]);
+  assert.deepEqual(opened("mongodb stale reads from secondary"), ["old-read", "none"]);
+  assert.deepEqual(opened("cassandra quorum writes and quorum reads stale data"), ["old-read", "one-failure"]);
+  assert.deepEqual(opened("2 node etcd cannot write"), ["writes-stop", "one-crash"]);
+  assert.deepEqual(opened("N=3 W=1 R=1 stale read"), ["old-read", "none"]);
+});
+
 test("words that no page has change nothing", () => {
   const best = (words) => finder.find(words).entries[0].address;
   assert.equal(best("figure 8"), "play/#v=1&s=figure-8");

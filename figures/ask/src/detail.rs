@@ -47,7 +47,7 @@ pub(crate) fn detail(survey: &Survey, row: Row, surface: Surface) -> Element {
 }
 
 fn search_note(answer: &Answer) -> Option<String> {
-    (answer.verdict() != Verdict::Yes).then(|| {
+    (answer.verdict() == Verdict::NotFound).then(|| {
         format!(
             "We ran {} with lag, crashes, power failures, splits and wrong clocks, and none showed it. That is no proof.",
             words::stories(answer.tried)

@@ -186,7 +186,9 @@ fn plain_line(class: &'static str, label: &'static str, cells: impl Iterator<Ite
 fn prices(columns: &[Column]) -> Vec<Element> {
     let price = |label, time: fn(Calm) -> Option<u64>, missing: &str| {
         let cell = |column: &Column| {
-            column.study().map(|study| time(study.cast.calm).map_or_else(|| capital(missing), duration::coarse))
+            column
+                .study()
+                .map(|study| time(study.cast.calm).map_or_else(|| capital(missing), duration::coarse))
         };
         plain_line("price", label, columns.iter().map(|column| cell(column).unwrap_or_default()))
     };

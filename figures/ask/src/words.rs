@@ -3,7 +3,7 @@
 use quorate_ask::{Answer, Budget, Calm, Cure, Doubt, Fault, Rule, Study, Symptom, Takes, Verdict};
 use quorate_kit::{
     notation::{Ignored, lines_of, never_line},
-    text::{capital, duration, counted, joined, several},
+    text::{capital, counted, duration, joined, several},
 };
 use quorate_model::{
     real_systems::SystemConfig,

@@ -1,0 +1,51 @@
+//! `known.json` has answers that follow from the manuals and sources of real systems. They are model-labelled.
+
+use super::Asked;
+use quorate_ask::{Budget, Symptom};
+use quorate_model::util::Named;
+use serde_json::Value;
+
+fn rows() -> Vec<Value> {
+    serde_json::from_str(include_str!("known.json")).expect("a list of rows")
+}
+
+fn named<T: Named + Copy>(all: &[T], id: &Value) -> T {
+    all.iter().copied().find(|item| id == item.id()).unwrap_or_else(|| panic!("{id} is unknown"))
+}
+
+#[test]
+fn the_search_agrees_with_every_known_answer() {
+    let miss = |row: Value| {
+        let asked = Asked::new(row["setup"].as_str().expect("a text"));
+        let answer = asked.answer(named(Symptom::ALL, &row["symptom"]));
+        let can_happen = answer.can_happen(named(Budget::ALL, &row["within"]));
+        (can_happen != row["answer"].as_bool())
+            .then(|| format!("{}: needs {:?}, doubt {:?}", row["id"], answer.needs(), answer.doubt))
+    };
+    assert_eq!(rows().into_iter().filter_map(miss).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn every_symptom_has_a_known_answer_with_a_source() {
+    let rows = rows();
+    for symptom in Symptom::ALL {
+        assert!(rows.iter().any(|row| row["symptom"] == symptom.id()), "{symptom:?}");
+    }
+    assert!(rows.iter().all(|row| row["source"].as_str().is_some_and(|source| !source.is_empty())));
+}
+
+#[test]
+fn an_unknown_reaction_to_clocks_says_nothing_about_one_crash() {
+    let asked = Asked::new("system: dynamodb-table");
+    let lost = asked.answer(Symptom::LostWrite);
+    assert_eq!(
+        [Budget::OneCrash, Budget::OneFailure].map(|budget| lost.can_happen(budget)),
+        [Some(false), None]
+    );
+}
+
+#[test]
+fn a_symptom_that_a_system_cant_have_gets_no_answer() {
+    assert!(!Asked::new("system: kafka").answer(Symptom::DeletedReturns).applies);
+    assert!(!Asked::new("system: cassandra").answer(Symptom::TwoWriters).applies);
+}

@@ -1,0 +1,59 @@
+//! A story opens in the playground on its symptom, and has no more failures than its answer says.
+
+use super::{Asked, setups};
+use quorate_ask::{Symptom, budget_of};
+use quorate_model::{consistency::Guarantee, scenario::parse, trace::OpKind, util::at_once};
+use quorate_notation::notation::{from_text, to_text};
+use quorate_story::{Point, Story};
+use quorate_test_kit::bulk;
+use quorate_tests::swarm::story::Told;
+
+fn is_about(story: &Story, symptom: Symptom) -> bool {
+    let request = |at| story.trace().operation(at);
+    match (symptom, story.fact.point) {
+        (Symptom::LostWrite | Symptom::Overwritten, Point::Lost { .. } | Point::Overwritten { .. })
+        | (Symptom::TwoWriters, Point::TwoLeaders { .. })
+        | (
+            Symptom::AppliedTwice,
+            Point::AppliedTwice(_) | Point::Broken { rule: Guarantee::AppliedOnce, .. },
+        )
+        | (Symptom::FailedYetSaved, Point::SavedAnyway { .. })
+        | (Symptom::OldRead, Point::StaleRead { .. })
+        | (Symptom::WritesStop | Symptom::ReadsStop, Point::NoLeader(_)) => true,
+        (Symptom::OwnWrite, Point::StaleRead { read, missed, .. }) => {
+            request(read).client == request(missed).client
+        }
+        (Symptom::DeletedReturns, Point::StaleRead { missed, .. }) => request(missed).kind == OpKind::Delete,
+        (Symptom::DeletedReturns, Point::Lost { write, .. }) => request(write).kind == OpKind::Delete,
+        (Symptom::WritesStop, Point::Unanswered(failed)) => request(failed).kind.is_write(),
+        (Symptom::ReadsStop, Point::Unanswered(failed)) => !request(failed).kind.is_write(),
+        _ => false,
+    }
+}
+
+#[test]
+fn the_headline_of_every_story_names_its_symptom() {
+    let mut misses = Vec::new();
+    for setup in bulk::sample(setups(), 4) {
+        let asked = Asked::new(&setup);
+        for answer in &asked.answers {
+            let Some(find) = &answer.find else { continue };
+            let symptom = answer.symptom;
+            let story =
+                at_once(async |pace| asked.study.story(symptom, find, pace).await).expect("a story").scenario;
+            let text = to_text(&story);
+            assert!(budget_of(&story) <= find.budget, "{text}");
+            assert_eq!(parse(&story.address()).scenario, story, "{text}");
+            let told =
+                Told::new(&from_text(&text).scenario.unwrap_or_else(|| panic!("{text}"))).expect("a story");
+            let title = told.headline.title.to_string();
+            println!("{symptom:?} | {setup:?} | {title}");
+            if !is_about(&told.story, symptom)
+                || symptom == Symptom::DeletedReturns && !title.contains("delet")
+            {
+                misses.push(format!("{symptom:?} opens on “{title}”:\n{text}"));
+            }
+        }
+    }
+    assert!(misses.is_empty(), "{}", misses.join("\n"));
+}

@@ -1,0 +1,41 @@
+//! The lines `what can go wrong?` and `expect never …`.
+
+use quorate_ask::{Budget, Never, Symptom};
+use quorate_model::scenario::{Asking, parse};
+use quorate_notation::notation::{Question, from_text, never_line, to_text};
+
+#[test]
+fn every_expectation_survives_its_text_and_its_address() {
+    for (symptom, within) in
+        Symptom::ALL.iter().flat_map(|symptom| Budget::ALL.iter().map(|within| (*symptom, *within)))
+    {
+        let never = Never { symptom, within };
+        let scenario = from_text(&format!("system: kafka\n{}", never_line(never))).scenario.expect("a text");
+        assert_eq!(scenario.added().nevers, [never]);
+        assert_eq!(from_text(&to_text(&scenario)).scenario.as_ref(), Some(&scenario));
+        assert_eq!(parse(&scenario.address()).scenario, scenario);
+    }
+}
+
+#[test]
+fn a_text_asks_with_or_without_the_question_mark() {
+    for line in ["what can go wrong?", "What can go wrong"] {
+        assert!(from_text(&format!("system: etcd\n{line}")).scenario.expect("a text").asks(), "{line}");
+    }
+    assert!(!from_text("system: etcd").scenario.expect("a text").asks());
+}
+
+#[test]
+fn an_unknown_symptom_or_budget_is_an_error_that_lists_the_known_ones() {
+    for (line, listed) in [("a fire", "a lost write"), ("a lost write with nine crashes", "two failures")] {
+        let errors = from_text(&format!("system: etcd\nexpect never {line}")).errors;
+        assert!(format!("{errors:?}").contains(listed), "{errors:?}");
+    }
+}
+
+#[test]
+fn a_configuration_is_a_question_too() {
+    let question = Question::read("acks=1\nmin.insync.replicas=2\n").expect("Kafka's settings");
+    assert!(to_text(&question.scenario).contains("acks = 1"), "{}", to_text(&question.scenario));
+    assert!(!question.assumed.is_empty());
+}
