@@ -100,9 +100,12 @@ impl Answer {
         }
     }
 
-    /// Orders answers by how hard the symptom is to get. A wrong clock and a long outage are the rarest in their budgets.
+    /// Orders answers by how hard the symptom is to get. A wrong clock, a long outage, and a split with a crash are the rarest in
+    /// their budgets.
     pub(crate) fn difficulty(&self) -> Difficulty {
-        let is_rare = |find: &Find| matches!(find.takes.faults[..], [Fault::WrongClock | Fault::LongOutage]);
+        let is_rare = |find: &Find| {
+            matches!(find.takes.faults[..], [Fault::WrongClock | Fault::LongOutage] | [Fault::Split, Fault::Crash])
+        };
         let found = self.find.as_ref().map(|find| Difficulty::Needs(find.budget, is_rare(find)));
         let doubted = self.doubt.map(|(budget, _)| Difficulty::Needs(budget, false));
         found.into_iter().chain(doubted).min().unwrap_or(Difficulty::NotFound)

@@ -6,12 +6,12 @@ use crate::{
     script::{ANN, BEN, Request, Role, Script, once_each, outermost},
     simulator::Simulator,
 };
-use alloc::{string::String, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
     failure_detector::Detector,
     metrics::Leadership,
     protocol::leader_follower::{Fence, Rules},
-    scenario::{Family, Node, Scenario, Verb},
+    scenario::{Family, Node, Scenario, Verb, key},
     trace::{Actor, ActorAt, Event, EventKind, Operation, Trace},
     util::{NodeId, Unit, distinct},
 };
@@ -54,6 +54,8 @@ pub struct Cast {
     /// A delay that nobody takes for a failure.
     pub lag_ns: u64,
     pub(crate) timeout_ns: u64,
+    /// True if the stories give their clients a longer timeout than the setup does.
+    has_patient_clients: bool,
 }
 
 impl Cast {
@@ -86,7 +88,8 @@ impl Cast {
             trip_ns,
             settle_ns: (slowest_ns + slowest_ns / 4 + SECOND).next_multiple_of(SECOND),
             lag_ns: harmless_lag_ns(setup, failover_ns),
-            timeout_ns: setup.experiment().timeout_ns(),
+            timeout_ns: patient_timeout_ns(setup).unwrap_or(setup.experiment().timeout_ns()),
+            has_patient_clients: patient_timeout_ns(setup).is_some(),
             nodes,
             copies,
         };
@@ -106,9 +109,15 @@ impl Cast {
         (!self.has_leader || node != self.first()).then_some(node)
     }
 
+    /// A script without steps.
+    pub(crate) fn blank(&self) -> Script {
+        let timeout = self.has_patient_clients.then(|| (key::TIMEOUT, format!("{}s", self.timeout_ns / SECOND)));
+        Script { settings: timeout.into_iter().collect(), ..Script::default() }
+    }
+
     /// A script that has only the write of the old value.
     pub(crate) fn opening(&self) -> Script {
-        let mut script = Script::default();
+        let mut script = self.blank();
         script.add(self.start_ns, Role::Opening, [Request::Write(1).by(ANN, None)]);
         script
     }
@@ -116,6 +125,11 @@ impl Cast {
     /// The time of the first failure. The old value is everywhere by then.
     pub(crate) const fn trouble_ns(&self) -> u64 {
         self.start_ns + SECOND
+    }
+
+    /// An election can wait for a silent node, which makes it slower than after a crash.
+    pub(crate) const fn longest_takeover_ns(&self) -> u64 {
+        2 * self.settle_ns
     }
 
     /// Ends a script with Ben's reads.
@@ -174,6 +188,13 @@ fn patience_ns(rules: &Rules) -> impl Iterator<Item = u64> {
     let detection = if let Detector::Timeout(ns) = rules.detect { Some(ns) } else { None };
     let lease = if let Fence::Lease(ns) = rules.fence { Some(ns) } else { None };
     [detection, lease, rules.give_up_ns, rules.in_sync_lag_ns()].into_iter().flatten()
+}
+
+/// Some leaders confirm a write alone after a long wait. If the client gives up first, that hides the danger, but doesn't remove it.
+fn patient_timeout_ns(setup: &Scenario) -> Option<u64> {
+    let outlasts_client = |ns: &u64| (setup.experiment().timeout_ns()..=LONGEST_WAIT_NS).contains(&(ns + SECOND));
+    let wait_ns = setup.modes()[0].leader.give_up_ns.filter(outlasts_client)?;
+    Some((wait_ns + 2 * SECOND).next_multiple_of(SECOND))
 }
 
 fn longest_wait_ns(setup: &Scenario) -> u64 {

@@ -1,16 +1,18 @@
-//! Finds the change of one or two settings that pushes a symptom furthest away. The known story is only the first test: a cure
+//! Finds the change of up to three settings that pushes a symptom furthest away. The known stories are only the first test: a cure
 //! must also survive the whole search.
 
 use crate::{
-    Answer, Budget, Calm, Find, Study, Symptom,
+    Answer, Budget, Calm, Study, Symptom,
     answer::Difficulty,
-    knobs,
+    knobs::{self, Knob},
+    script::Script,
     signs::{Reader, Sign},
     simulator::Simulator,
 };
 use alloc::{boxed::Box, vec::Vec};
 use core::cmp::Reverse;
 use quorate_model::{
+    protocol::leader_follower::Waits,
     real_systems::Footing,
     results::Engine,
     scenario::Scenario,
@@ -73,7 +75,10 @@ struct Doctor<'a> {
     /// The answers for the reader's own setup.
     answers: &'a [Answer],
     patient: &'a Answer,
-    find: &'a Find,
+    /// The patient's story, and then those that have beaten a change.
+    stories: Vec<Script>,
+    /// The change that the last of these stories has beaten, with its number of settings. It prevents all the earlier ones.
+    near_miss: Option<(Scenario, usize)>,
     tried: Vec<Scenario>,
     candidates: Vec<Candidate>,
     searches: usize,
@@ -90,13 +95,13 @@ impl Study {
     ) -> Task<'a, Option<Cure>> {
         Box::pin(async move {
             let patient = answers.iter().find(|answer| answer.symptom == symptom)?;
-            let (find, tried) = (patient.find.as_ref()?, Vec::from([self.setup().clone()]));
             let mut doctor = Doctor {
                 study: self,
                 answers,
                 patient,
-                find,
-                tried,
+                stories: Vec::from([patient.find.as_ref()?.script.clone()]),
+                near_miss: None,
+                tried: Vec::from([self.setup().clone()]),
                 candidates: Vec::new(),
                 searches: 0,
                 pace,
@@ -120,8 +125,8 @@ impl Study {
 impl Doctor<'_> {
     async fn search(&mut self) {
         let knobs = knobs::all(self.study.setup(), self.patient.symptom);
-        let usual = self.replay(self.study.setup()).map(|(_, course)| course);
-        // Only a setting that does something in the known story can be the first of a pair.
+        let usual = self.replay(self.study.setup(), &self.stories[0]).map(|(_, course)| course);
+        // Only a setting that does something in the patient's story can be the first of a pair.
         let mut movers = Vec::new();
         for knob in &knobs {
             let Some(changed) = knob.turn(self.study.setup()) else { continue };
@@ -133,11 +138,22 @@ impl Doctor<'_> {
                 movers.push((knob, changed));
             }
         }
-        self.searches = 0;
         if self.price().await {
             return;
         }
-        for (first, once) in &movers {
+        self.try_pairs(&movers, &knobs).await;
+        if let Some((base, settings)) = self.near_miss.take().filter(|_| self.candidates.is_empty()) {
+            for changed in knobs.iter().filter(|knob| !knob.is_size()).filter_map(|knob| knob.turn(&base)) {
+                self.consider(&changed, settings + 1, false).await;
+            }
+        }
+        self.price().await;
+    }
+
+    /// `movers` are the knobs that can come first, each with its setup.
+    async fn try_pairs(&mut self, movers: &[(&Knob, Scenario)], knobs: &[Knob]) {
+        self.searches = 0;
+        for (first, once) in movers {
             for second in knobs.iter().filter(|second| second.key() != first.key()) {
                 let Some(twice) = second.turn(once) else { continue };
                 self.consider(&twice, 2, first.is_size() || second.is_size()).await;
@@ -153,20 +169,19 @@ impl Doctor<'_> {
                 break;
             }
         }
-        self.price().await;
     }
 
-    /// Whether the known story still shows the symptom in another setup, and how it goes there.
-    fn replay(&self, setup: &Scenario) -> Option<(bool, Course)> {
-        let played = Simulator::new(setup.clone(), self.study.simulator.engine).play(&self.find.script)?;
+    /// True if a story shows the symptom in another setup, and its course there.
+    fn replay(&self, setup: &Scenario, story: &Script) -> Option<(bool, Course)> {
+        let played = Simulator::new(setup.clone(), self.study.simulator.engine).play(story)?;
         self.study.simulator.count(played.trace());
-        let sign = Reader::new(&self.study.cast, None, &self.find.script, &played).sign(self.patient.symptom);
+        let sign = Reader::new(&self.study.cast, None, story, &played).sign(self.patient.symptom);
         let requests =
             played.trace().operations.iter().map(|request| (request.outcome, request.end_ns)).collect();
         Some((matches!(sign, Sign::Shown(_)), (requests, played.trace().steps)))
     }
 
-    /// Tests a changed setup. Returns the course of the known story there, unless the setup isn't new.
+    /// Tests a changed setup. Returns the course of the patient's story there, unless the setup isn't new.
     async fn consider(
         &mut self,
         changed: &Scenario,
@@ -177,10 +192,11 @@ impl Doctor<'_> {
             return None;
         }
         self.tried.push(changed.clone());
-        let (is_shown, course) = self.replay(changed)?;
+        let (is_shown, course) = self.replay(changed, &self.stories[0])?;
+        let shows_it = |story| self.replay(changed, story).is_some_and(|(is_shown, _)| is_shown);
         self.study.simulator.rest(self.pace).await;
-        // The known story counts its failures for the old size.
-        if (!is_shown || has_other_size)
+        // The known stories count their failures for the old size.
+        if (has_other_size || !is_shown && !self.stories[1..].iter().any(shows_it))
             && self.searches < MOST_SEARCHES
             && let Some(study) = self.study.of_change(changed)
         {
@@ -189,6 +205,9 @@ impl Doctor<'_> {
             if answer.difficulty() > self.patient.difficulty() {
                 self.searches += 1;
                 self.candidates.push(Candidate { study, answer, settings, worse: None });
+            } else if let Some(find) = answer.find.filter(|_| !has_other_size) {
+                self.stories.push(find.script);
+                self.near_miss = Some((changed.clone(), settings));
             }
         }
         Some(course)
@@ -229,13 +248,15 @@ async fn worse(study: &Study, before: &[Answer], cured: Symptom, pace: &Pace) ->
 }
 
 impl Study {
-    /// `None` if the changed setup has given up something that the reader can't do without: writes, reads, failovers or its name.
+    /// `None` if the changed setup has given up something that the reader can't do without: writes, their answers, reads, failovers or its name.
     fn of_change(&self, changed: &Scenario) -> Option<Study> {
         let study = Study::new(changed, self.simulator.engine).ok()?;
         let (old, new) = (self.cast.calm, study.cast.calm);
         let keeps = |old: Option<u64>, new: Option<u64>| old.is_none() || new.is_some();
         let is_textbook = |study: &Study| study.footing.as_ref().is_some_and(Footing::is_textbook);
+        let is_blind = |setup: &Scenario| setup.modes()[0].leader.ack.waits == Waits::Nothing;
         let is_usable = new.write_ns.is_some()
+            && (is_blind(self.setup()) || !is_blind(changed))
             && keeps(old.read_ns, new.read_ns)
             && keeps(old.failover_ns, new.failover_ns)
             && (is_textbook(self) || !is_textbook(&study));

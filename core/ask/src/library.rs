@@ -156,6 +156,9 @@ impl Library<'_> {
 
     fn one_crash(&mut self) {
         self.one_node_stops(Mishap::crash);
+        if self.cast.has_leader && self.cast.calm.failover_ns.is_some() {
+            self.takeovers(&Mishap::crash(&[self.cast.first()]), &Weather::default());
+        }
         let grace_ns = self.setup.modes()[0].quorum.grace_ns;
         let has_tombstones =
             self.setup.experiment().traits().family == Family::Leaderless && grace_ns < YEAR_NS;
@@ -244,7 +247,7 @@ impl Library<'_> {
         }
         splits.retain(|split| split.nodes.contains(&cast.first()));
         if cast.has_leader && has_followers {
-            splits.extend([Mishap::silence(cast.first(), cast), Mishap::pause(cast.first(), cast.settle_ns)]);
+            splits.extend([Mishap::silence(cast.first(), cast), Mishap::pause(cast.first(), cast.longest_takeover_ns())]);
         }
         for mishap in &splits {
             self.takeovers(mishap, &Weather::default());

@@ -54,7 +54,8 @@ pub(crate) struct OneRequest {
     pub(crate) is_busy: bool,
 }
 
-/// The leader is cut off or frozen, and lives on. Just after the next one takes over, a client writes there, and Ann asks the old one.
+/// The leader is cut off, frozen or down. Just after the next one takes over, a client writes there, and Ann asks the old one, which
+/// runs again by then.
 #[derive(Clone, Debug)]
 pub(crate) struct Takeover {
     pub(crate) mishap: Mishap,
@@ -190,11 +191,10 @@ impl<'a> Author<'a> {
     /// The next leader, and when it takes over. Without a leader, any node on the other side can take writes.
     fn successor(&self, script: &Script, mishap: &Mishap) -> Option<(u64, NodeId)> {
         let (cast, others) = (self.cast, without(&self.cast.copies, &mishap.nodes));
-        let end_ns = cast.trouble_ns() + cast.settle_ns;
         if !cast.has_leader {
-            return Some((end_ns, *others.last()?));
+            return Some((cast.trouble_ns() + cast.settle_ns, *others.last()?));
         }
-        let trace = self.simulator.trace(&script.until(end_ns)).ok()?;
+        let trace = self.simulator.trace(&script.until(cast.trouble_ns() + cast.longest_takeover_ns())).ok()?;
         let later = trace.events.iter().filter(|event| event.at_ns > cast.trouble_ns());
         let mut leads = later.filter(|event| matches!(event.what, EventKind::Leads { .. }));
         leads.find_map(|event| {
@@ -220,17 +220,22 @@ impl<'a> Author<'a> {
             [2 * cast.trip_ns, SECOND, cast.settle_ns / 4].into_iter().find_map(with_write)?;
         if mishap.faults == [Fault::Pause] {
             // The request waits at the frozen node, which finds it before any news of its successor.
-            now_ns = now_ns.max(cast.trouble_ns() + cast.settle_ns - OFFBEAT_NS - cast.trip_ns);
+            now_ns = now_ns.max(cast.trouble_ns() + cast.longest_takeover_ns() - OFFBEAT_NS - cast.trip_ns);
+        }
+        let restarts = mishap.faults == [Fault::Crash];
+        if restarts {
+            script.add(now_ns, Role::Fault, mishap.repair.iter().cloned());
+            now_ns += cast.trip_ns;
         }
         script.add(now_ns, Role::Other, pin(ANN, cast.first()));
         script.add(now_ns, Role::Subject, [request.by(ANN, Some(cast.first()))]);
         let repair_ns = (self.acknowledged_ns(&script).unwrap_or(now_ns) + SECOND).next_multiple_of(SECOND);
-        script.add(repair_ns, Role::Repair, mishap.repair.iter().cloned());
+        script.add(repair_ns, Role::Repair, mishap.repair.iter().filter(|_| !restarts).cloned());
         Some(cast.close(script, repair_ns + cast.settle_ns))
     }
 
     fn no_answer(&self, mishap: &Mishap) -> Script {
-        let (cast, mut script) = (self.cast, Script::default());
+        let (cast, mut script) = (self.cast, self.cast.blank());
         let begin_ns = cast.trouble_ns() + OFFBEAT_NS;
         let experiment = self.simulator.setup.experiment();
         let tries = u64::from(experiment.retries()) + 1;
@@ -264,7 +269,7 @@ impl<'a> Author<'a> {
     }
 
     fn two_clients(&self, TwoClients { request, gap_ns, mishap, weather }: &TwoClients) -> Script {
-        let (cast, mut script) = (self.cast, Script::default());
+        let (cast, mut script) = (self.cast, self.cast.blank());
         let (begin_ns, far_node) = (cast.trouble_ns(), cast.copies.last().copied());
         script.add(0, Role::Fault, mishap.start.iter().cloned());
         weather.add_to(&mut script, cast.start_ns);

@@ -135,7 +135,7 @@ impl Shrinker<'_> {
         let mut edits: Vec<Edit> = names.map(|(id, name)| Edit::set_item(key::NAMES, id, name)).collect();
         if let Some(expected) = expectation(self.symptom).filter(|_| played.merges().is_none()) {
             edits.push(Edit::set(key::EXPECT, expected));
-        } else {
+        } else if self.symptom != Symptom::Overwritten || played.merges().is_none() {
             let line = lines.iter().position(|line| is_sent_by(line, trace.operation(request), trace))?;
             edits.push(Edit::set(key::FOLLOW, line + 1));
         }

@@ -2,9 +2,8 @@
 
 use super::{Asked, setups};
 use quorate_ask::{Symptom, is_accepted};
-use quorate_figures::view::Explanation;
+use quorate_figures::{ask::words::cure_lines, view::Explanation};
 use quorate_model::util::at_once;
-use quorate_notation::notation::changed_lines;
 use quorate_test_kit::bulk;
 use quorate_tests::swarm::story::Told;
 
@@ -23,7 +22,7 @@ fn offers(text: &str) -> Vec<String> {
 fn cure(setup: &str, symptom: Symptom) -> Vec<String> {
     let asked = Asked::new(setup);
     let cure = at_once(async |pace| asked.study.cure(symptom, &asked.answers, pace).await).expect("a cure");
-    changed_lines(asked.study.setup(), &cure.setup).into_iter().map(|line| line.text).collect()
+    cure_lines(asked.study.setup(), &cure)
 }
 
 #[test]
@@ -36,15 +35,6 @@ fn every_cure_of_the_list_survives_a_new_search() {
             let (cured, about) = (Asked::of(&cure.setup), format!("{:?} in {setup:?}", answer.symptom));
             let after = cured.answer(answer.symptom);
             let takes = |answer: &quorate_ask::Answer| answer.find.as_ref().map(|find| find.takes.clone());
-            println!(
-                "{about}: {:?} {:?} → {:?}",
-                changed_lines(asked.study.setup(), &cure.setup)
-                    .into_iter()
-                    .map(|line| line.text)
-                    .collect::<Vec<_>>(),
-                answer.needs(),
-                after.needs()
-            );
             assert!(is_accepted(&cure.setup), "{about}");
             assert_eq!(after.needs(), cure.answer.needs(), "{about}");
             assert!(
@@ -58,11 +48,20 @@ fn every_cure_of_the_list_survives_a_new_search() {
 
 #[test]
 fn the_usual_cures_are_found() {
-    assert_eq!(
-        cure("system: kafka\nacks = 1", Symptom::LostWrite),
-        ["acks = all", "min.insync.replicas = 2"]
-    );
+    assert_eq!(cure("system: kafka\nacks = 1", Symptom::LostWrite), ["acks = all"]);
+    assert_eq!(cure("system: kafka", Symptom::LostWrite), ["min.insync.replicas = 2"]);
     assert_eq!(cure("system: etcd\nnodes: 2", Symptom::WritesStop), ["nodes: 3"]);
+}
+
+#[test]
+fn a_write_that_nobody_answers_is_no_cure_for_an_outage() {
+    assert_eq!(cure("system: mongodb", Symptom::WritesStop), ["nodes: 5"]);
+}
+
+#[test]
+fn a_wait_that_outlasts_the_client_is_no_cure_if_the_leader_gives_up_later() {
+    let asked = Asked::new("system: mysql\nrpl_semi_sync_source_enabled = ON\nrpl_semi_sync_source_timeout = 60000");
+    assert!(asked.answer(Symptom::TwoWriters).needs().is_some());
 }
 
 #[test]

@@ -36,10 +36,10 @@ fn every_symptom_has_a_known_answer_with_a_source() {
 
 #[test]
 fn an_unknown_reaction_to_clocks_says_nothing_about_one_crash() {
-    let asked = Asked::new("system: dynamodb-table");
-    let lost = asked.answer(Symptom::LostWrite);
+    let asked = Asked::new("system: dynamodb-table\nConsistentRead = true");
+    let stale = asked.answer(Symptom::OldRead);
     assert_eq!(
-        [Budget::OneCrash, Budget::OneFailure].map(|budget| lost.can_happen(budget)),
+        [Budget::OneCrash, Budget::OneFailure].map(|budget| stale.can_happen(budget)),
         [Some(false), None]
     );
 }

@@ -36,6 +36,6 @@ fn an_unknown_symptom_or_budget_is_an_error_that_lists_the_known_ones() {
 #[test]
 fn a_configuration_is_a_question_too() {
     let question = Question::read("acks=1\nmin.insync.replicas=2\n").expect("Kafka's settings");
-    assert!(to_text(&question.scenario).contains("acks = 1"), "{}", to_text(&question.scenario));
+    assert!(to_text(&question.scenario).contains("acks: 1"), "{}", to_text(&question.scenario));
     assert!(!question.assumed.is_empty());
 }

@@ -12,7 +12,7 @@ use alloc::{boxed::Box, format, rc::Rc, string::String, vec::Vec};
 use quorate_model::{
     consistency::{Guarantee, Untested},
     metrics::{Latencies, Operations},
-    protocol::leader_follower::{Stage, Store, Waits},
+    protocol::leader_follower::{Reads, Stage, Store, Waits},
     real_systems::SystemConfig,
     scenario::{Edit, Scenario, ScriptLine, Verb, key},
     search::{
@@ -205,7 +205,8 @@ fn protects(here: &Replay, [now, then]: [&Scenario; 2], fact: &Fact, changes: &[
     let is_sure = match fact.kind {
         FactKind::Lost => old.store != new.store && (old.store == Store::Memory || new.store == Store::Disk),
         FactKind::Broken(Guarantee::ReadYourWrites | Guarantee::FreshReads) => {
-            waits_for_all && new.ack.stage == Stage::Applied && new.give_up_ns.is_none()
+            let moves_reads_to_leader = now.has_system() && old.reads != Reads::Leader && new.reads == Reads::Leader;
+            moves_reads_to_leader || waits_for_all && new.ack.stage == Stage::Applied && new.give_up_ns.is_none()
         }
         _ => false,
     };
