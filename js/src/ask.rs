@@ -188,7 +188,7 @@ pub struct SymptomAnswer {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     story: Option<SymptomStory>,
-    /// Only for a `yes`, with the option `cures`. Null if no change of one or two settings helps.
+    /// Only for a `yes`, with the option `cures`. Null if no small change of settings helps.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional, type = "SymptomCure | null")]
     #[expect(clippy::option_option, reason = "JavaScript has both undefined and null")]

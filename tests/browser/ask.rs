@@ -32,7 +32,10 @@ fn a_reader_chooses_a_system_opens_a_row_and_applies_its_cure() -> Outcome {
 fn a_story_plays_in_its_row() -> Outcome {
     let page = tool::open(&format!("systems/#{KAFKA}&symptom=lost-write"))?;
     press(&page, "play", "")?;
-    page.wait("the stage", "document.querySelector('.scene quorate-sim')?.shadowRoot?.querySelector('svg.stage')")?;
+    page.wait(
+        "the stage",
+        "document.querySelector('.scene quorate-sim')?.shadowRoot?.querySelector('svg.stage')",
+    )?;
     page.check()
 }
 
@@ -48,7 +51,8 @@ fn a_pasted_configuration_gets_its_list() -> Outcome {
 fn a_widget_lists_the_symptoms_and_plays_one() -> Outcome {
     let figure = format!("<quorate-sim id=f0 loading=eager scenario='{KAFKA}&symptom=all'></quorate-sim>");
     let post = Post::under_policy(None, &figure)?;
-    let inside = |selector: &str| format!("document.querySelector('#f0').shadowRoot?.querySelector(\"{selector}\")");
+    let inside =
+        |selector: &str| format!("document.querySelector('#f0').shadowRoot?.querySelector(\"{selector}\")");
     post.page.wait("the list", &inside(".answers:not([aria-busy]) .symptoms"))?;
     post.page.js(&format!("{}.click()", inside("[value='lost-write 0']")))?;
     post.page.wait("the cure", &format!("{}?.textContent.includes('acks = all')", inside(".prevention")))?;
@@ -62,7 +66,8 @@ fn a_lucky_run_offers_the_story_that_it_missed() -> Outcome {
     let text = "system: kafka\nacks = 1\nat 1 s Ann writes x = 1\nat 2 s the leader crashes";
     let lucky = quorate_notation::notation::from_text(text).scenario.expect("a valid text");
     let page = Page::at(&format!("play/#{}", lucky.params()))?;
-    let offer = "[...document.querySelectorAll('button')].find((button) => button.textContent.includes('Show me'))";
+    let offer =
+        "[...document.querySelectorAll('button')].find((button) => button.textContent.includes('Show me'))";
     page.wait("the offer", offer)?;
     page.js(&format!("{offer}.click()"))?;
     tool::wait_for_headline(&page, "lost")?;

@@ -100,15 +100,27 @@ impl Answer {
         }
     }
 
-    /// Orders answers by how hard the symptom is to get. A wrong clock, a long outage, and a split with a crash are the rarest in
-    /// their budgets.
+    /// Orders answers by how hard their stories are to get. A wrong clock, a long outage, and a split with a crash are the rarest
+    /// in their budgets.
+    pub(crate) fn story_difficulty(&self) -> Difficulty {
+        self.find.as_ref().map_or(Difficulty::NotFound, |find| {
+            let faults = &find.takes.faults[..];
+            let is_rare =
+                matches!(faults, [Fault::WrongClock | Fault::LongOutage] | [Fault::Split, Fault::Crash]);
+            Difficulty::Needs(find.budget, is_rare)
+        })
+    }
+
+    /// The same, if every doubt came true.
     pub(crate) fn difficulty(&self) -> Difficulty {
-        let is_rare = |find: &Find| {
-            matches!(find.takes.faults[..], [Fault::WrongClock | Fault::LongOutage] | [Fault::Split, Fault::Crash])
-        };
-        let found = self.find.as_ref().map(|find| Difficulty::Needs(find.budget, is_rare(find)));
-        let doubted = self.doubt.map(|(budget, _)| Difficulty::Needs(budget, false));
-        found.into_iter().chain(doubted).min().unwrap_or(Difficulty::NotFound)
+        let doubted = self.doubt.map_or(Difficulty::NotFound, |(budget, _)| Difficulty::Needs(budget, false));
+        self.story_difficulty().min(doubted)
+    }
+
+    /// True if it needs more failures than `before`. A doubt alone proves nothing: it may only have replaced the story.
+    pub(crate) fn is_harder_than(&self, before: &Answer) -> bool {
+        self.story_difficulty() > before.story_difficulty()
+            && (self.find.is_some() || self.difficulty() > before.difficulty())
     }
 }
 

@@ -111,14 +111,17 @@ impl Cast {
 
     /// A script without steps.
     pub(crate) fn blank(&self) -> Script {
-        let timeout = self.has_patient_clients.then(|| (key::TIMEOUT, format!("{}s", self.timeout_ns / SECOND)));
+        let timeout =
+            self.has_patient_clients.then(|| (key::TIMEOUT, format!("{}s", self.timeout_ns / SECOND)));
         Script { settings: timeout.into_iter().collect(), ..Script::default() }
     }
 
-    /// A script that has only the write of the old value.
+    /// A script in which Ann writes the old value, and Ben reads it. Each client shifts the random times of a run, so a pilot
+    /// only foretells a story if it has both.
     pub(crate) fn opening(&self) -> Script {
         let mut script = self.blank();
         script.add(self.start_ns, Role::Opening, [Request::Write(1).by(ANN, None)]);
+        script.add(self.start_ns + SECOND / 2, Role::Other, [Request::Read.by(BEN, None)]);
         script
     }
 
@@ -192,7 +195,8 @@ fn patience_ns(rules: &Rules) -> impl Iterator<Item = u64> {
 
 /// Some leaders confirm a write alone after a long wait. If the client gives up first, that hides the danger, but doesn't remove it.
 fn patient_timeout_ns(setup: &Scenario) -> Option<u64> {
-    let outlasts_client = |ns: &u64| (setup.experiment().timeout_ns()..=LONGEST_WAIT_NS).contains(&(ns + SECOND));
+    let outlasts_client =
+        |ns: &u64| (setup.experiment().timeout_ns()..=LONGEST_WAIT_NS).contains(&(ns + SECOND));
     let wait_ns = setup.modes()[0].leader.give_up_ns.filter(outlasts_client)?;
     Some((wait_ns + 2 * SECOND).next_multiple_of(SECOND))
 }

@@ -202,7 +202,7 @@ impl Doctor<'_> {
         {
             let answer = study.answer(self.patient.symptom, Budget::Any, self.pace).await;
             self.study.simulator.add_runs(study.runs());
-            if answer.difficulty() > self.patient.difficulty() {
+            if answer.is_harder_than(self.patient) {
                 self.searches += 1;
                 self.candidates.push(Candidate { study, answer, settings, worse: None });
             } else if let Some(find) = answer.find.filter(|_| !has_other_size) {
@@ -275,9 +275,7 @@ pub fn is_cure<'a>(
 ) -> Task<'a, bool> {
     Box::pin(async move {
         let difficulty = async |setup| {
-            let mut answer = Study::new(setup, engine).ok()?.answer(symptom, within, pace).await;
-            answer.doubt = None;
-            Some(answer.difficulty())
+            Some(Study::new(setup, engine).ok()?.answer(symptom, within, pace).await.story_difficulty())
         };
         knobs::is_accepted(after)
             && match difficulty(after).await {

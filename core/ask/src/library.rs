@@ -247,7 +247,10 @@ impl Library<'_> {
         }
         splits.retain(|split| split.nodes.contains(&cast.first()));
         if cast.has_leader && has_followers {
-            splits.extend([Mishap::silence(cast.first(), cast), Mishap::pause(cast.first(), cast.longest_takeover_ns())]);
+            splits.extend([
+                Mishap::silence(cast.first(), cast),
+                Mishap::pause(cast.first(), cast.longest_takeover_ns()),
+            ]);
         }
         for mishap in &splits {
             self.takeovers(mishap, &Weather::default());

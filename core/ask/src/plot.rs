@@ -194,7 +194,8 @@ impl<'a> Author<'a> {
         if !cast.has_leader {
             return Some((cast.trouble_ns() + cast.settle_ns, *others.last()?));
         }
-        let trace = self.simulator.trace(&script.until(cast.trouble_ns() + cast.longest_takeover_ns())).ok()?;
+        let trace =
+            self.simulator.trace(&script.until(cast.trouble_ns() + cast.longest_takeover_ns())).ok()?;
         let later = trace.events.iter().filter(|event| event.at_ns > cast.trouble_ns());
         let mut leads = later.filter(|event| matches!(event.what, EventKind::Leads { .. }));
         leads.find_map(|event| {

@@ -132,7 +132,8 @@ impl<'a> Reader<'a> {
         let mut writes =
             operations(self.trace).rev().filter(|(_, write)| write.kind == OpKind::Put && is_ok(write));
         let ((later_at, later), (earlier_at, earlier)) = (writes.next()?, writes.next()?);
-        let are_apart = self.script.has(|verb| matches!(verb, Verb::Cut(..) | Verb::Pause(..) | Verb::Kill(_)));
+        let are_apart =
+            self.script.has(|verb| matches!(verb, Verb::Cut(..) | Verb::Pause(..) | Verb::Kill(_)));
         let is_race = later.answered_by != earlier.answered_by
             && later.client != earlier.client
             && (are_apart || later.start_ns == earlier.start_ns);

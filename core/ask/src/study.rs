@@ -18,7 +18,7 @@ use quorate_model::{
     util::{Pace, Task},
 };
 
-/// The limit of work for one study, in steps. The largest setups that we know need a third of it.
+/// The limit of work for one study, in steps.
 const MOST_STEPS: u64 = 60_000_000;
 /// A lost write shows as these too, once somebody reads it.
 const MISSED_WRITES: [Symptom; 2] = [Symptom::OldRead, Symptom::OwnWrite];

@@ -221,7 +221,8 @@ pub fn cure_result(before: Calm, cure: &Cure) -> String {
     let is_news = |answer: &&Answer| answer.symptom != Symptom::FailedYetSaved;
     let worse: Vec<String> = cure.worse.iter().filter(is_news).filter_map(finding).collect();
     let worse = (!worse.is_empty()).then(|| format!("But {}.", joined(&worse)));
-    [result].into_iter().chain(prices).chain(worse).collect::<Vec<_>>().join(" ")
+    let doubt = doubt(&cure.answer).filter(|_| cure.answer.find.is_some());
+    [result].into_iter().chain(doubt).chain(prices).chain(worse).collect::<Vec<_>>().join(" ")
 }
 
 /// The name of a kind of replication, for a setup without a real system.

@@ -50,6 +50,7 @@ fn every_cure_of_the_list_survives_a_new_search() {
 fn the_usual_cures_are_found() {
     assert_eq!(cure("system: kafka\nacks = 1", Symptom::LostWrite), ["acks = all"]);
     assert_eq!(cure("system: kafka", Symptom::LostWrite), ["min.insync.replicas = 2"]);
+    assert!(cure("system: redis", Symptom::LostWrite).contains(&"WAIT = 1".into()));
     assert_eq!(cure("system: etcd\nnodes: 2", Symptom::WritesStop), ["nodes: 3"]);
 }
 
@@ -60,7 +61,8 @@ fn a_write_that_nobody_answers_is_no_cure_for_an_outage() {
 
 #[test]
 fn a_wait_that_outlasts_the_client_is_no_cure_if_the_leader_gives_up_later() {
-    let asked = Asked::new("system: mysql\nrpl_semi_sync_source_enabled = ON\nrpl_semi_sync_source_timeout = 60000");
+    let asked =
+        Asked::new("system: mysql\nrpl_semi_sync_source_enabled = ON\nrpl_semi_sync_source_timeout = 60000");
     assert!(asked.answer(Symptom::TwoWriters).needs().is_some());
 }
 

@@ -205,8 +205,10 @@ fn protects(here: &Replay, [now, then]: [&Scenario; 2], fact: &Fact, changes: &[
     let is_sure = match fact.kind {
         FactKind::Lost => old.store != new.store && (old.store == Store::Memory || new.store == Store::Disk),
         FactKind::Broken(Guarantee::ReadYourWrites | Guarantee::FreshReads) => {
-            let moves_reads_to_leader = now.has_system() && old.reads != Reads::Leader && new.reads == Reads::Leader;
-            moves_reads_to_leader || waits_for_all && new.ack.stage == Stage::Applied && new.give_up_ns.is_none()
+            let moves_reads_to_leader =
+                now.has_system() && old.reads != Reads::Leader && new.reads == Reads::Leader;
+            moves_reads_to_leader
+                || waits_for_all && new.ack.stage == Stage::Applied && new.give_up_ns.is_none()
         }
         _ => false,
     };
