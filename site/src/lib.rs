@@ -132,6 +132,7 @@ pub fn pages(templates: &Templates) -> Outcome<Vec<Page>> {
         embedding_guide(templates)?,
         notation_guide(templates)?,
         teaching_guide(templates)?,
+        asking_guide(templates)?,
     ];
     let challenges = challenges::all()?;
     pages.push(challenges::page(templates, &challenges)?);
@@ -165,7 +166,8 @@ fn reference(templates: &Templates, slug: &str, text: &str) -> Outcome<Page> {
 
 fn embedding_guide(templates: &Templates) -> Outcome<Page> {
     let text = include_str!("../../docs/embedding.md")
-        .replace("[playground](https://example.org/quorate/", "[playground](../");
+        .replace("[playground](https://example.org/quorate/", "[playground](../")
+        .replace("(ask.md", "(../asking/");
     let description = "How to embed a figure in plain HTML, Hugo, Jekyll, MDX, MkDocs and WordPress.";
     let page =
         guide(templates, "embedding", description, "consistent-hashing quorums racks staleness", &text)?;
@@ -175,6 +177,7 @@ fn embedding_guide(templates: &Templates) -> Outcome<Page> {
 fn notation_guide(templates: &Templates) -> Outcome<Page> {
     let text = include_str!("../../docs/notation.md")
         .replace("[Settings](settings.md) lists", "The editor offers")
+        .replace("(ask.md)", "(../asking/)")
         .replace("(challenges.md)", "(../teaching/)");
     guide(
         templates,
@@ -194,6 +197,16 @@ fn teaching_guide(templates: &Templates) -> Outcome<Page> {
         "lost-writes racks quorums raft",
         include_str!("../../docs/challenges.md"),
     )
+}
+
+fn asking_guide(templates: &Templates) -> Outcome<Page> {
+    let text = include_str!("../../docs/ask.md")
+        .replace("the page `/systems/`", "[the page](../systems/)")
+        .replace("[in JavaScript](javascript.md#what-can-go-wrong)", "in JavaScript")
+        .replace("[a configuration](files.md#configuration-files)", "a configuration")
+        .replace("(embedding.md)", "(../embedding/)");
+    let description = "How Quorate searches for failures, and how to check a configuration in CI.";
+    guide(templates, "asking", description, "lost-writes split-brain quorums raft", &text)
 }
 
 /// Publishes a file of `docs/` as a page, for readers who don't have the repository.

@@ -62,6 +62,11 @@ impl Candidate {
         self.answer.difficulty().min(FAR_ENOUGH)
     }
 
+    /// Among changes that do no harm, the smallest rank is the best.
+    fn rank(&self) -> (Reverse<Difficulty>, usize, usize, Reverse<Difficulty>) {
+        (Reverse(self.reach()), self.settings, self.study.cast.nodes.len(), Reverse(self.answer.difficulty()))
+    }
+
     fn is_ideal(&self) -> bool {
         self.worse.is_some() && self.harm() == 0 && self.reach() == FAR_ENOUGH
     }
@@ -108,14 +113,8 @@ impl Study {
             };
             doctor.search().await;
             let priced = doctor.candidates.into_iter().filter(|candidate| candidate.worse.is_some());
-            let Candidate { study, answer, worse, .. } = priced.min_by_key(|candidate| {
-                (
-                    candidate.harm(),
-                    Reverse(candidate.reach()),
-                    candidate.settings,
-                    Reverse(candidate.answer.difficulty()),
-                )
-            })?;
+            let Candidate { study, answer, worse, .. } =
+                priced.min_by_key(|candidate| (candidate.harm(), candidate.rank()))?;
             let keys = knobs::changed_keys(self.setup(), study.setup());
             Some(Cure { setup: study.setup().clone(), keys, answer, calm: study.cast.calm, worse: worse? })
         })
@@ -215,9 +214,7 @@ impl Doctor<'_> {
 
     /// Prices the candidates, the most promising first, until one does no harm. True if that one is ideal.
     async fn price(&mut self) -> bool {
-        self.candidates.order_by_key(|candidate| {
-            (Reverse(candidate.reach()), candidate.settings, Reverse(candidate.answer.difficulty()))
-        });
+        self.candidates.order_by_key(Candidate::rank);
         for candidate in &mut self.candidates {
             if candidate.worse.is_none() {
                 let runs_before = candidate.study.runs();

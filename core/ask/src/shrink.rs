@@ -34,6 +34,7 @@ impl Study {
             let mut shrinker = Shrinker { study: self, symptom, script: find.script.clone(), pace };
             if symptom.is_outage() {
                 shrinker.keep_one_probe().await;
+                shrinker.drop_steps(&find.takes).await;
             } else {
                 shrinker.drop_steps(&find.takes).await;
                 shrinker.let_clients_choose().await;

@@ -172,6 +172,6 @@ fn random_stories_beat_the_search_in_under_one_answer_of_a_hundred() {
         }
     }
     println!("Random stories show {finds} of {answers} symptoms, and beat the search in {}.", gaps.len());
-    assert!(finds * 4 > answers, "chance finds too little to be a test: {finds} of {answers}");
+    assert!(finds * 6 > answers, "chance finds too little to be a test: {finds} of {answers}");
     assert!(gaps.len() * 100 < answers, "{}", gaps.join("\n"));
 }

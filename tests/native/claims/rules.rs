@@ -158,8 +158,8 @@ fn two_writes_of_one_client_are_told_apart_by_their_places() {
 }
 
 #[test]
-fn a_failed_request_gets_a_restart_or_a_weaker_rule_as_its_cure() {
-    assert_eq!(cures(KAFKA), ["Restart n2 at 3 s", "Set min.insync.replicas = 1"]);
+fn a_failed_request_gets_more_nodes_or_a_restart_as_its_cure() {
+    assert_eq!(cures(KAFKA), ["Run 3 nodes", "Restart n2 at 3 s"]);
     let early = "replication: leader / run for: 50 ms / at 30 ms n1 crashes";
     assert_eq!(cures(early)[0], "Wait until 5.05 s");
 }

@@ -89,6 +89,7 @@ export const FUNCTIONS = [
   call("explain: a hot key, by keys", 9, "keys", (n) => [traffic(6, n)]),
   call("illustrate", 20, "writes", (n) => [writes(n), { animate: true }]),
   call("search", 100, "runs", (maxRuns) => ["v=1&s=false-detection&ack=sync&do=2.put.x.1", { maxRuns, randomRuns: 0 }]),
+  call("ask", 3, "nodes", (n) => [`replication: leaderless\nnodes: ${n}`]),
   call("judge", 15, "instants", (n) => [challenge(n), challenge(n).replace("acknowledge: async", "acknowledge: sync")]),
   call("winners", 2, "designs", (n) => [designs(n)]),
   call("load", 6, "nodes", (n) => [`v=1&s=likes&nodes=${n}`]),

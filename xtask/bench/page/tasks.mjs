@@ -97,6 +97,15 @@ export function tasks(files, addressOf) {
       }
       yield ["the attack on a winning design", await visit.measure(() => visit.page.click("[name=attack]"), "!!document.querySelector('.task.won')")];
     },
+    async* "What can go wrong?"(visit) {
+      const answered = "!!document.querySelector('#tool:not([aria-busy]) .prevention')";
+      await visit.open("systems/");
+      await visit.until(answered);
+      for (const system of ["etcd", "cassandra"]) {
+        const choose = () => visit.page.selectOption("[data-control='system@0']", system);
+        yield [`the list and a cure for ${system}`, await visit.measure(choose, `location.hash.includes("${system}") && ${answered}`)];
+      }
+    },
     async* widget(visit) {
       await visit.open("widget.html");
       await visit.until("!!document.querySelector('quorate-sim')?.shadowRoot?.querySelector('slot[hidden]')");

@@ -10,6 +10,7 @@
 //! Absolute times are never tested, because only ratios within one run are meaningful. [`rounds`] alternates between the
 //! implementations, so that background load affects them all equally.
 
+mod ask;
 mod browser;
 mod case;
 mod causes;
@@ -42,7 +43,7 @@ struct Bench {
     versions: fn() -> Outcome<String>,
 }
 
-const BENCHES: [Bench; 7] = [
+const BENCHES: [Bench; 8] = [
     Bench {
         name: "ring",
         parts: &[("ring-native", native::report), ("ring-node", node::ring)],
@@ -60,6 +61,7 @@ const BENCHES: [Bench; 7] = [
         versions: versions::with_browser,
     },
     Bench { name: "causes", parts: &[("causes-native", causes::report)], versions: versions::machine_only },
+    Bench { name: "ask", parts: &[("ask-node", ask::report)], versions: versions::machine_only },
     Bench { name: "linear", parts: &[("linear-native", linear::report)], versions: versions::linear },
     Bench { name: "growth", parts: &[("growth-node", growth::report)], versions: versions::machine_only },
 ];

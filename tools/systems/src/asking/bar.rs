@@ -109,7 +109,7 @@ fn system(setup: &Setup, at: usize) -> Element {
         Some(chosen) => option(system.id, chosen.title(), true),
         None => option(system.id, SystemConfig::new(system).title(), false),
     });
-    let kinds = TEXTBOOK.into_iter().chain((replication == Replication::Single).then_some(replication));
+    let kinds = TEXTBOOK.into_iter().chain((!TEXTBOOK.contains(&replication)).then_some(replication));
     let general =
         kinds.map(|kind| option(kind.id(), textbook(kind).into(), chosen.is_none() && kind == replication));
     let group = |label| Element::new("optgroup").with("label", label);

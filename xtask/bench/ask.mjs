@@ -1,0 +1,32 @@
+// Times `ask` for the default setup of every system that replicates. Usage: node ask.mjs <folder of the built site>
+// Prints one line per measurement: the operation, the system and the nanoseconds of processor time.
+import { readFile } from "node:fs/promises";
+import { pathToFileURL } from "node:url";
+
+const site = pathToFileURL(`${process.argv[2]}/`);
+const { default: init, ask, systems } = await import(new URL("quorate.js", site).href);
+await init({ module_or_path: await readFile(new URL("quorate_bg.wasm", site)) });
+
+/**
+ * @template T
+ * @param {string} operation
+ * @param {string} system
+ * @param {() => T} work
+ */
+function timed(operation, system, work) {
+  const before = process.cpuUsage();
+  const result = work();
+  const { user, system: kernel } = process.cpuUsage(before);
+  console.log([operation, system, 1000 * (user + kernel)].join("\t"));
+  return result;
+}
+
+// The first calls also pay for compiling the module.
+for (const id of ["postgresql", "cassandra", "etcd", "galera"]) ask(`system: ${id}`);
+
+for (const { id } of systems()) {
+  const setup = `system: ${id}`;
+  const { answers } = timed("the whole list", id, () => ask(setup));
+  const worst = answers.find((/** @type {{ answer: string }} */ { answer }) => answer === "yes");
+  if (worst) timed("the list and a cure", id, () => ask(setup, { cures: worst.symptom }));
+}
