@@ -6,7 +6,7 @@ import { accepted, isLink, scenariosIn } from "./input.mjs";
 import { protectInputs, statusOf, writing } from "./output.mjs";
 import { toPng } from "./png.mjs";
 import { EXIT, Refusal, worst } from "./result.mjs";
-import { remark } from "./scenarios.mjs";
+import { onlyAsks, remark } from "./scenarios.mjs";
 
 /** @typedef {import("./result.mjs").Result} Result */
 /** @typedef {{ animate?: boolean, picture?: string, format?: string, width?: string, theme?: string, output?: string }} Options */
@@ -138,6 +138,7 @@ async function draw(source, format, { animate = false, picture, width, theme }) 
   const undrawn = others.map(({ line = 1 }) => remark(line, "This block is left out, because render draws only the first."));
   const { address, warnings } = accepted({ ...first, warnings: [...first.warnings, ...undrawn] }, source);
   const json = { address, ...warnings.length ? { warnings } : {} }, place = isLink(source) ? "" : `${source}: `;
+  if (onlyAsks(address)) throw new Refusal(`${place}This text asks what can go wrong, so it has no picture. Try: quorate ask`);
   if (format === "mermaid") return { content: toMermaid(quorate, address, picture), json };
   const { svg, moves } = quorate.illustrate(address, { animate, picture: picture ?? "shown", theme, width: width === undefined ? undefined : Number(width) });
   if (animate && !moves) console.error(`${place}This view doesn't change over time, so the picture is still.`);

@@ -17,6 +17,12 @@ const LABEL = /^\{?\s*\.?quorate(?![\w.-])|^\{.*\s\.quorate(?![\w.-])/i;
 export const EXPECT = /^\s*expect\s/i;
 
 /**
+ * True if a scenario asks what can go wrong, and has no events. It has a list of answers, but no picture.
+ * @param {string} address
+ */
+export const onlyAsks = (address) => /[#&](symptom|never)=/.test(address) && !/[#&]do=/.test(address);
+
+/**
  * @param {number} line
  * @param {string} message
  * @returns {Remark}

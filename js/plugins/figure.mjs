@@ -3,7 +3,7 @@
 // @ts-ignore: it only exists after a build.
 import * as built from "../../dist/module/node.js";
 import { urlOf } from "../../www/still/drawing.js";
-import { EXPECT, readBlock } from "../command/scenarios.mjs";
+import { EXPECT, onlyAsks, readBlock } from "../command/scenarios.mjs";
 import { checkAttributes } from "./attributes.mjs";
 import { drawingsOf } from "./drawings.mjs";
 import { partsOf } from "./parts.mjs";
@@ -64,6 +64,11 @@ export function figureOf({ text, line, attributes: given }, { playground, loadin
   for (const warning of warnings) warn(...describe(warning));
 
   const { attributes: { style = "", ...attributes }, mistakes } = checkAttributes(loading ? [["loading", loading], ...given] : given);
+  if (onlyAsks(address)) {
+    for (const mistake of mistakes) object(mistake, fence);
+    // Without a picture, there is nothing to press before it starts.
+    return element("quorate-sim", { playground, ...attributes, loading: undefined, scenario: address, style: `display: block; margin-block: 1em; ${style}` });
+  }
   let drawings;
   try {
     drawings = drawingsOf(quorate, address, attributes, (mistake) => mistakes.push(mistake));

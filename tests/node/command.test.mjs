@@ -40,11 +40,17 @@ test("ask lists the symptoms, and its exit code follows the lines `expect never`
   const exit = (input, ...never) => quorate(["ask", "-", ...never.flatMap((words) => ["--never", words])], input).status;
   const { status, stdout } = quorate(["ask", "-", "--cures"], "system: kafka\nacks = 1\nexpect never a lost write with one crash");
   assert.equal(status, 1);
-  assert.match(stdout, /An acknowledged write is lost +Yes, with one crash.*acks = all.*Not met.*crashes/s);
+  assert.match(stdout, /An acknowledged write is lost +Yes, with one crash.*acks = all.*not met.*crashes/s);
   assert.equal(exit("system: kafka\nacks = 1"), 0);
   assert.equal(exit("acks=all\nmin.insync.replicas=2\ndefault.replication.factor=3", "a lost write with one crash"), 0);
   assert.equal(exit("system: kafka", "a fire"), 2);
   assert.equal(exit("synchronous_commit = on\nfsync = off", "a lost write with no failure"), 3);
+});
+
+test("render refuses a text that only asks", () => {
+  const { status, stderr } = quorate(["render", "-"], "system: kafka\nwhat can go wrong?");
+  assert.equal(status, 2);
+  assert.match(stderr, /quorate ask/);
 });
 
 test("run judges `expect never` by the setup, and says if a run was lucky", () => {

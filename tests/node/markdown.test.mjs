@@ -115,3 +115,11 @@ test("the plugin warns of an expect that is not met or can't be checked, and str
   await assert.rejects(messagesOf(WRONG), /11: .*Try: at 10 ms n1 crashes/);
   await assert.rejects(messagesOf(TOO_LARGE), /10: /);
 });
+
+test("a block that only asks gets its widget, and no picture of an empty run", async () => {
+  const tree = { type: "root", children: [{ type: "code", lang: "quorate", value: "system: kafka\nwhat can go wrong?" }] };
+  remarkQuorate()(tree, { path: "post.md", fail: assert.fail, message: assert.fail });
+  const { hProperties, hChildren } = tree.children[0].data;
+  assert.match(hProperties.scenario, /symptom=all/);
+  assert.deepEqual(hChildren, []);
+});

@@ -60,11 +60,12 @@ test("each value of simple draws its own subject", () => {
   }
 });
 
-test("the picture of reads counts those that coordinators answer", () => {
+test("the picture of reads counts the answers of replicas without a leader", () => {
   const reads = quorate.run("s=read-flips").operations.filter(({ kind, outcome }) => kind === "get" && outcome === "ok");
   const [, counts] = /Reads answered: ([^<]*)/.exec(quorate.illustrate("s=read-flips", { simple: "reads" }).svg);
   assert.ok(reads.length > 0);
-  assert.equal(counts.split(", ").reduce((sum, count) => sum + Number(count.split(" ")[1]), 0), reads.length);
+  const answers = counts.split(", ").map((count) => Number(count.split(" ")[1]));
+  assert.ok(Math.max(...answers) <= reads.length && answers.reduce((sum, count) => sum + count) >= 2 * reads.length, counts);
 });
 
 test("flat, upkeep and legend each change the timing diagram", () => {

@@ -128,7 +128,9 @@ test("a question gets no scenario if anything in it would go unused", () => {
   ]) assert.equal(scenarioOf(question), undefined, question);
   const firstThree = (question) => finder.find(question).entries.slice(0, 3).map(idOf);
   assert.ok(firstThree("two servers plus a witness node as tie breaker").includes("witness"));
-  assert.ok(firstThree("synchronous_standby_names ANY 1 with two standbys, can failover lose commits").includes("both-die"));
+  const [answer, ...others] = finder.find("synchronous_standby_names ANY 1 with two standbys, can failover lose commits").entries;
+  assert.match(answer.address, /set=ssn.any-1&symptom=lost-write/);
+  assert.ok(others.slice(0, 3).map(idOf).includes("both-die"));
 });
 
 test("numbers that can't be run give no scenario, and never a broken one", () => {

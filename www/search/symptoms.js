@@ -31,6 +31,7 @@ const SETTINGS = [
   ["mongodb", /\b(?:w|write.?concern) ?[=:]? ?([0-3]|majority)\b/, "w", "w"],
   ["mongodb", /\b(secondary)\b/, "rp", "readPreference"],
   ["postgresql", /\bsynchronous.commit ?[=:]? ?(off|local|on|remote_write|remote_apply)\b/, "sc", "synchronous_commit"],
+  ["postgresql", /\bsynchronous.standby.names ?[=:]? ?'?((?:any|first) [12])\b/, "ssn", "synchronous_standby_names"],
   ["postgresql", /\bsynchronous.mode ?[=:]? ?(on)\b/, "sm", "synchronous_mode"],
   ["cassandra", /\b((?:local_)?(?:quorum|one)|all)\b(?= writes?\b)|\bwrit\w+ (?:at |with )?((?:local_)?(?:quorum|one)|all)\b/, "w", "writes"],
   ["cassandra", /\b((?:local_)?(?:quorum|one)|all)\b(?= reads?\b)|\bread\w* (?:at |with )?((?:local_)?(?:quorum|one)|all)\b/, "r", "reads"],
@@ -52,7 +53,7 @@ function realSystem(question, systems) {
   if (!system) return null;
   const given = SETTINGS.flatMap(([id, pattern, key, name]) => {
     const value = id === system.id && pattern.exec(question)?.slice(1).find(Boolean);
-    return value ? [{ field: `${key}.${value.replace("_", "-")}`, said: `${name} = ${value}` }] : [];
+    return value ? [{ field: `${key}.${value.replace(/[_ ]/, "-")}`, said: `${name} = ${value}` }] : [];
   });
   const settings = given.length ? [`set=${given.map(({ field }) => field).join("_")}`] : [];
   return { name: system.name, fields: [`sys=${system.sys}`, ...settings], said: given.map(({ said }) => said) };

@@ -1,10 +1,10 @@
-// Times `ask` for the default setup of every system that replicates. Usage: node ask.mjs <folder of the built site>
+// Times `ask` for the default setup of every real system. Usage: node ask.mjs <folder of the built site>
 // Prints one line per measurement: the operation, the system and the nanoseconds of processor time.
-import { readFile } from "node:fs/promises";
+import { readFile, readdir } from "node:fs/promises";
 import { pathToFileURL } from "node:url";
 
 const site = pathToFileURL(`${process.argv[2]}/`);
-const { default: init, ask, systems } = await import(new URL("quorate.js", site).href);
+const { default: init, ask } = await import(new URL("quorate.js", site).href);
 await init({ module_or_path: await readFile(new URL("quorate_bg.wasm", site)) });
 
 /**
@@ -24,7 +24,10 @@ function timed(operation, system, work) {
 // The first calls also pay for compiling the module.
 for (const id of ["postgresql", "cassandra", "etcd", "galera"]) ask(`system: ${id}`);
 
-for (const { id } of systems()) {
+const folders = await readdir(new URL("../../cases/systems/", import.meta.url), { withFileTypes: true });
+// The cases of textbook models have folders too.
+const systems = folders.filter((entry) => entry.isDirectory() && !entry.name.startsWith("any-"));
+for (const { name: id } of systems) {
   const setup = `system: ${id}`;
   const { answers } = timed("the whole list", id, () => ask(setup));
   const worst = answers.find((/** @type {{ answer: string }} */ { answer }) => answer === "yes");

@@ -99,7 +99,7 @@ pub const VISITS: &[Visit] = &[
     widget("timeline widget with chosen controls", &[WIDGET, &["widget_timeline", "prose"]], 0.5, 1_990),
     widget("timeline widget", &[WIDGET, &["widget_timeline"]], 6.0, 1_365),
     widget("timeline widget from a text", &[WIDGET, &["widget_timeline", "notation"]], 3.0, 1_610),
-    widget("widget that asks", &[WIDGET, &["asking"]], 0.3, 2_400),
+    widget("widget that asks", &[WIDGET, &["asking"]], 0.3, 1_800),
     widget("Raft widget", &[WIDGET, &["consensus"]], 1.0, 1_585),
     widget("several leaders widget", &[WIDGET, &["leaders"]], 0.3, 1_465),
     widget("hot spots widget", &[WIDGET, &["load"]], 0.3, 1_070),

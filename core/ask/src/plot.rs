@@ -221,7 +221,8 @@ impl<'a> Author<'a> {
             [2 * cast.trip_ns, SECOND, cast.settle_ns / 4].into_iter().find_map(with_write)?;
         if mishap.faults == [Fault::Pause] {
             // The request waits at the frozen node, which finds it before any news of its successor.
-            now_ns = now_ns.max(cast.trouble_ns() + cast.longest_takeover_ns() - OFFBEAT_NS - cast.trip_ns);
+            let waking_ns = cast.trouble_ns() + cast.longest_takeover_ns();
+            now_ns = now_ns.max(waking_ns - SECOND.min(cast.timeout_ns / 2));
         }
         let restarts = mishap.faults == [Fault::Crash];
         if restarts {

@@ -37,6 +37,7 @@ impl Study {
     /// Studies the first setup of a scenario, without its events. `engine` is that of its family. The error is a sentence for the user.
     pub fn new(scenario: &Scenario, engine: &'static Engine) -> Result<Self, String> {
         let setup = scenario.bare_setup();
+        let setup = setup.with_a_leader().unwrap_or(setup);
         Runner::check_limits(&setup)?;
         let simulator = Simulator::new(setup, engine);
         let (cast, script, trace) = Cast::measure(&simulator)?;

@@ -42,8 +42,8 @@ pub(crate) fn detail(survey: &Survey, row: Row, surface: Surface) -> Element {
         .child(Element::new("header").child(tag("h2", "").with_text(title)).children(link))
         .children(notes.iter().map(|note| prose(tag("p", "reason"), note)))
         .children(story.map(|(scenario, stories)| scene(scenario, stories, &widths, surface)))
-        .children(story.into_iter().flat_map(|(_, stories)| grounds(stories)))
         .children(answer.find.is_some().then(|| cure(study, row.symptom, detail.as_deref(), surface)))
+        .children(story.into_iter().flat_map(|(_, stories)| grounds(stories)))
 }
 
 fn search_note(answer: &Answer) -> Option<String> {

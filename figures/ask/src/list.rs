@@ -55,8 +55,8 @@ fn lede(survey: &Survey) -> Element {
     if let Some(why) = columns.iter().find_map(|column| column.study.as_ref()?.as_ref().err()) {
         return lede.with_text(format!("We can’t search this setup: {why}."));
     }
-    let finding = |row: Row| Some((row, words::finding(columns[row.column].answer(row.symptom)?)?));
-    let Some((row, finding)) = survey.worst().and_then(finding) else {
+    let finding = |row: Row| Some((row, words::gist(columns[row.column].answer(row.symptom)?)));
+    let Some((row, finding)) = survey.open().and_then(finding) else {
         return lede.with_text(if survey.is_listed() {
             "We found no story that harms your data."
         } else {

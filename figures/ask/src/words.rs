@@ -167,6 +167,16 @@ pub fn finding(answer: &Answer) -> Option<String> {
     Some(format!("{}{comma} {condition}", names(answer.symptom).possible))
 }
 
+/// A clause for any answer: its finding, or the lack of one.
+pub fn gist(answer: &Answer) -> String {
+    let possible = names(answer.symptom).possible;
+    finding(answer).unwrap_or_else(|| match answer.verdict() {
+        _ if !answer.applies => format!("there is no way in which {possible}"),
+        Verdict::CantTell => format!("we can’t tell if {possible}"),
+        Verdict::Yes | Verdict::NotFound => format!("we found no story in which {possible}"),
+    })
+}
+
 /// The offer below a run that passed by luck.
 pub fn risk(symptom: Symptom) -> String {
     format!("Not in this run, but {}", names(symptom).possible)

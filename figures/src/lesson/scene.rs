@@ -9,8 +9,8 @@ use crate::{
 use quorate_model::{
     results::Run,
     scenario::Scenario,
-    trace::{Actor, Event, EventKind, OpKind, Operation, StorageKind},
-    util::NodeId,
+    trace::{Actor, Event, EventKind, OpKind, StorageKind},
+    util::{NodeId, distinct},
 };
 use std::collections::BTreeMap;
 
@@ -88,16 +88,17 @@ impl Scene {
     /// The number of reads that each server has answered by this time. If the run compares several rules, this uses the first.
     pub(super) fn answered_reads(&self, by_ns: u64) -> Vec<(NodeId, u32)> {
         let trace = self.results.get::<Playback>().and_then(|playback| playback.trace(0));
-        // Without a leader, no single replica serves a read: its coordinator answers.
-        let coordinated = trace.filter(|trace| trace.keeps == StorageKind::Versions);
-        let of = |id: NodeId| match coordinated {
+        // Without a leader, no single replica serves a read: each one that is asked answers.
+        let leaderless = trace.filter(|trace| trace.keeps == StorageKind::Versions);
+        let of = |id: NodeId| match leaderless {
             Some(trace) => {
-                let is_answered = |read: &&Operation| {
-                    read.kind == OpKind::Get
-                        && read.done_ns().is_some_and(|done_ns| done_ns <= by_ns)
-                        && read.answered_by == trace.place(Actor::Node(id))
-                };
-                trace.operations.iter().filter(is_answered).count()
+                let sent = trace.messages.iter().filter(|message| {
+                    message.sent_ns <= by_ns && trace.actor(message.from) == Actor::Node(id)
+                });
+                let reads = sent
+                    .filter_map(|message| message.op)
+                    .filter(|op| trace.operation(*op).kind == OpKind::Get);
+                distinct(reads).len()
             }
             None => self
                 .events(by_ns)

@@ -15,6 +15,7 @@ pub(crate) fn for_models() -> Outcome<String> {
     let guide = GUIDE.split_once('\n').map_or(GUIDE, |(_, text)| text.trim());
     let guide = guide
         .replace("[Settings](settings.md)", "The last section")
+        .replace(": see [What can go wrong?](ask.md)", ".")
         .replace("[a challenge](challenges.md)", "a challenge");
     let sections = include_str!("../../../docs/challenges.md").split("\n## ");
     let terms: String = sections.filter_map(|it| it.strip_prefix("Lines")).collect();

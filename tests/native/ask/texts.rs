@@ -39,3 +39,9 @@ fn a_configuration_is_a_question_too() {
     assert!(to_text(&question.scenario).contains("acks: 1"), "{}", to_text(&question.scenario));
     assert!(!question.assumed.is_empty());
 }
+
+#[test]
+fn a_setup_without_replication_gets_a_leader_and_says_so() {
+    let question = Question::read("nodes: 3").expect("a text");
+    assert!(to_text(&question.scenario).contains("replication: leader") && question.assumed.len() == 1);
+}

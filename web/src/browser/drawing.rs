@@ -5,11 +5,13 @@ use super::document;
 use quorate_figures::picture::{Element, Node};
 use wasm_bindgen::JsCast;
 
-const SVG: Option<&str> = Some("http://www.w3.org/2000/svg");
+const SVG: &str = "http://www.w3.org/2000/svg";
+const HTML: &str = "http://www.w3.org/1999/xhtml";
 
 /// A node in the document, and those of its children.
 pub(crate) struct Drawing {
     pub(crate) node: web_sys::Node,
+    namespace: &'static str,
     children: Vec<Drawing>,
 }
 
@@ -19,24 +21,33 @@ pub(crate) fn are_alike(old: &Element, new: &Element) -> bool {
 }
 
 impl Drawing {
+    /// A `div` starts HTML, which lasts until an `svg`. Any other root is a part of a picture.
     pub(crate) fn new(element: &Element) -> Self {
+        Drawing::within(if element.tag() == "div" { HTML } else { SVG }, element)
+    }
+
+    fn within(outer: &'static str, element: &Element) -> Self {
+        let namespace = if element.tag() == "svg" { SVG } else { outer };
         // After a panic, the page starts again.
-        let node = document().create_element_ns(SVG, element.tag()).expect("the browser makes an element");
+        let node = document()
+            .create_element_ns(Some(namespace), element.tag())
+            .expect("the browser makes an element");
         for (name, value) in element.page_attributes() {
             _ = node.set_attribute(name, &value);
         }
-        let children: Vec<Drawing> = element.page_nodes().map(Drawing::of).collect();
+        let children: Vec<Drawing> =
+            element.page_nodes().map(|child| Drawing::of(namespace, child)).collect();
         for child in &children {
             _ = node.append_child(&child.node);
         }
-        Drawing { node: node.into(), children }
+        Drawing { node: node.into(), namespace, children }
     }
 
-    fn of(node: &Node) -> Self {
+    fn of(namespace: &'static str, node: &Node) -> Self {
         match node {
-            Node::Element(element) => Drawing::new(element),
+            Node::Element(element) => Drawing::within(namespace, element),
             Node::Text(text) => {
-                Drawing { node: document().create_text_node(text).into(), children: Vec::new() }
+                Drawing { node: document().create_text_node(text).into(), namespace, children: Vec::new() }
             }
         }
     }
@@ -52,7 +63,7 @@ impl Drawing {
         let mut children: Vec<(Drawing, Option<usize>)> = Vec::with_capacity(new.len());
         for (new, at) in pairs {
             let Some((at, mut child)) = at.and_then(|at| Some((at, unused[at].take()?))) else {
-                children.push((Drawing::of(new), None));
+                children.push((Drawing::of(self.namespace, new), None));
                 continue;
             };
             match (old[at], new) {

@@ -194,7 +194,12 @@ impl Question {
         Some(Ok(question))
     }
 
-    fn checked(scenario: Scenario, assumed: Vec<String>, mut ignored: Vec<Ignored>) -> Question {
+    fn checked(mut scenario: Scenario, mut assumed: Vec<String>, mut ignored: Vec<Ignored>) -> Question {
+        if let Some(led) = scenario.with_a_leader() {
+            assumed
+                .push("One node leads, because the setup names no system and no kind of replication.".into());
+            scenario = led;
+        }
         let refusals = scenario.modes().iter().filter_map(|mode| refusal(mode.system.as_ref()?));
         ignored.extend(refusals.map(|reason| Ignored { line: None, message: reason.into() }));
         if scenario.added().is_read_loosely && ignored.is_empty() {

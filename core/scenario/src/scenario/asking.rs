@@ -1,6 +1,6 @@
 //! The question "What can go wrong?", as a scenario holds it. `quorate-ask` answers it.
 
-use super::{DiagramKind, Load, Narration, Pane, Scenario, Show, plot::Measurements};
+use super::{DiagramKind, Edit, Load, Narration, Pane, Scenario, Show, key, plot::Measurements};
 use alloc::vec::Vec;
 use strum::{IntoStaticStr, VariantArray};
 
@@ -78,6 +78,9 @@ pub trait Asking {
     /// The same, as if its cluster had never been another.
     fn without_earlier_cluster(self) -> Scenario;
 
+    /// The same with one leader. `None` if it has a kind of replication already.
+    fn with_a_leader(&self) -> Option<Scenario>;
+
     /// The same without its question.
     fn without_question(self) -> Scenario;
 }
@@ -113,6 +116,11 @@ impl Asking for Scenario {
 
     fn without_earlier_cluster(self) -> Scenario {
         Scenario { before: self.now.clone(), ..self }
+    }
+
+    fn with_a_leader(&self) -> Option<Scenario> {
+        let is_unreplicated = self.experiment.traits().pane.is_none();
+        is_unreplicated.then(|| self.with_edit(&Edit::set(key::REPL, "leader")).ok()).flatten()
     }
 
     fn without_question(mut self) -> Scenario {
