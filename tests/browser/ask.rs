@@ -20,11 +20,11 @@ fn a_reader_chooses_a_system_opens_a_row_and_applies_its_cure() -> Outcome {
     press(&page, "row", "old-read 0")?;
     page.wait("the row's address", "location.hash.includes('symptom=old-read')")?;
     let row = "document.querySelector('[value=\"old-read 0\"]').ariaLabel";
-    page.wait("a stale read", &format!("{row}.includes('no failure')"))?;
+    page.wait("a stale read", &format!("{row}.includes('nothing fails')"))?;
     press(&page, "apply", "")?;
-    page.wait("a harder one", &format!("!{row}.includes('no failure')"))?;
+    page.wait("a harder one", &format!("!{row}.includes('nothing fails')"))?;
     page.js("history.back()")?;
-    page.wait("the weak setup again", &format!("{row}.includes('no failure')"))?;
+    page.wait("the weak setup again", &format!("{row}.includes('nothing fails')"))?;
     page.check()
 }
 
@@ -34,7 +34,7 @@ fn a_story_plays_in_its_row() -> Outcome {
     press(&page, "play", "")?;
     page.wait(
         "the stage",
-        "document.querySelector('.scene quorate-sim')?.shadowRoot?.querySelector('svg.stage')",
+        "document.querySelector('.scene quorate-sim')?.shadowRoot?.querySelector('svg text')",
     )?;
     page.check()
 }
@@ -57,7 +57,7 @@ fn a_widget_lists_the_symptoms_and_plays_one() -> Outcome {
     post.page.js(&format!("{}.click()", inside("[value='lost-write 0']")))?;
     post.page.wait("the cure", &format!("{}?.textContent.includes('acks = all')", inside(".prevention")))?;
     post.page.js(&format!("{}.click()", inside("[data-control=play]")))?;
-    post.page.wait("the story", &format!("!{} && {}", inside(".answers"), inside("svg.stage")))?;
+    post.page.wait("the story", &format!("!{} && {}", inside(".answers"), inside("svg text")))?;
     post.page.check()
 }
 
@@ -71,7 +71,8 @@ fn a_lucky_run_offers_the_story_that_it_missed() -> Outcome {
     page.wait("the offer", offer)?;
     page.js(&format!("{offer}.click()"))?;
     tool::wait_for_headline(&page, "lost")?;
-    page.js("history.back()")?;
+    assert_eq!(page.js("return document.body.textContent.includes('Can’t tell')")?, false);
+    page.find("[name=undo]")?.click()?;
     page.wait("the reader's own run", offer)?;
     page.check()
 }

@@ -21,7 +21,7 @@ fn another_system_meets_the_same_incident_and_the_address_keeps_it() -> Outcome 
     page.wait("MongoDB", &format!("{SETTINGS}.includes('MongoDB')"))?;
     page.wait(
         "both in the picture",
-        "document.querySelector('.run svg.wide').textContent.includes('PostgreSQL 17')",
+        "document.querySelector('.run svg.wide').textContent.includes('PostgreSQL 18')",
     )?;
     page.wait(
         "its address",

@@ -48,7 +48,13 @@ pub(super) fn Offer(OfferProps { view, state, results, dispatch, is_question, ro
             card(("what-if", "What if"), choice, result, dispatch)
         }
         Explained::Known(known) if let Some(risk) = &known.risk => {
-            card(("risk", "Show me"), &risk.choice, None, dispatch)
+            // The story replaces the run. As edits, it would keep this cluster as its past.
+            button(
+                ("risk", "Show me"),
+                &risk.choice.label,
+                None,
+                on_click(dispatch, Action::Load(risk.proof.params())),
+            )
         }
         Explained::Known(_) | Explained::Absent => {
             let first = (view.suggestions)(results).into_iter().next();
@@ -60,15 +66,24 @@ pub(super) fn Offer(OfferProps { view, state, results, dispatch, is_question, ro
 
 /// An offer as a button. The label is empty if the button is in a list with its own heading.
 pub(super) fn card(
-    (name, label): (&'static str, &'static str),
+    kind: (&'static str, &'static str),
     choice: &Choice,
     result: Option<String>,
     dispatch: &Dispatch,
 ) -> Html {
+    button(kind, &choice.label, result, on_click(dispatch, Action::Edits(choice.edits.clone().into())))
+}
+
+fn button(
+    (name, label): (&'static str, &'static str),
+    title: &str,
+    result: Option<String>,
+    onclick: Callback<MouseEvent>,
+) -> Html {
     html! {
-        <button type="button" {name} class="offer" onclick={on_click(dispatch, Action::Edits(choice.edits.clone().into()))}>
+        <button type="button" {name} class="offer" {onclick}>
             if !label.is_empty() { <span class="label">{ label }{ " " }</span> }
-            <strong>{ &choice.label }</strong>
+            <strong>{ title }</strong>
             if let Some(result) = result { <span>{ " " }{ result }</span> }
             { icon(ARROW, "none") }
         </button>
