@@ -3,12 +3,12 @@
 use crate::{Column, Row, Survey, detail, words};
 use quorate_ask::{Answer, Budget, Calm, Never, Symptom, Verdict};
 use quorate_kit::{
-    notation::{Ignored, to_text},
+    notation::Ignored,
     picture::Element,
     text::{capital, duration},
     tool::tags::tag,
 };
-use quorate_model::{scenario::Asking, util::Named};
+use quorate_model::util::Named;
 
 /// The place that shows the list.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -53,10 +53,7 @@ pub fn elements(survey: &Survey, surface: Surface) -> Vec<Element> {
 
 /// A widget has no controls that would show the setup.
 fn setup_line(column: &Column) -> Element {
-    let text = to_text(&column.setup.clone().without_question());
-    let settings = text.lines().filter(|line| !line.is_empty() && !line.starts_with("system:"));
-    let settings = settings.map(|line| format!(" · {}", line.trim())).collect::<Vec<_>>();
-    tag("p", "asked-setup").child(Element::new("b").with_text(column.title.clone())).with_text(settings.concat())
+    tag("p", "asked-setup").with_text(words::setup_lines(&column.setup).join(" · "))
 }
 
 fn lede(survey: &Survey) -> Element {

@@ -2,13 +2,16 @@
 
 use quorate_ask::{Answer, Budget, Calm, Cure, Doubt, Fault, Rule, Study, Symptom, Takes, Verdict};
 use quorate_kit::{
-    notation::{Ignored, lines_of, never_line},
+    notation::{Ignored, Question, lines_of, never_line, to_text},
     text::{capital, counted, duration, joined, several},
 };
 use quorate_model::{
     real_systems::SystemConfig,
-    scenario::{Mention, Never, Replication, Scenario},
+    scenario::{Asking, Mention, Never, Replication, Scenario},
 };
+
+/// The lines that say nothing about the servers, and can't go under a setup.
+const OF_PAGE: [&str; 5] = ["view:", "run for:", "read loosely:", "title:", "theme:"];
 
 /// Three ways to say a symptom.
 pub struct Names {
@@ -233,6 +236,14 @@ pub fn cure_result(before: Calm, cure: &Cure) -> String {
     let worse = (!worse.is_empty()).then(|| format!("But {}.", joined(&worse)));
     let doubt = doubt(&cure.answer).filter(|_| cure.answer.find.is_some());
     [result].into_iter().chain(doubt).chain(prices).chain(worse).collect::<Vec<_>>().join(" ")
+}
+
+/// The lines of a text that make a setup.
+pub fn setup_lines(setup: &Scenario) -> Vec<String> {
+    let text = to_text(&Question::asking(&setup.bare_setup()));
+    let is_setting =
+        |line: &&str| line.contains([':', '=']) && !OF_PAGE.iter().any(|name| line.starts_with(name));
+    text.lines().filter(is_setting).map(String::from).collect()
 }
 
 /// The name of a kind of replication, for a setup without a real system.

@@ -1,7 +1,7 @@
 //! One setup as the reader edits it. It is a list of lines, so that a change brings along whatever a text derives from it.
 
-use quorate_ask_figure::engine::retuned;
-use quorate_kit::notation::{Question, Remark, to_text};
+use quorate_ask_figure::{engine::retuned, words::setup_lines};
+use quorate_kit::notation::{Question, Remark};
 use quorate_model::{
     real_systems::{SystemConfig, find},
     scenario::{Asking, Edit, Scenario},
@@ -9,8 +9,6 @@ use quorate_model::{
 
 /// The setup of a page without an address.
 pub(super) const FIRST: &str = "system: postgresql";
-/// The lines that say nothing about the servers, and can't go under a setup.
-const OF_PAGE: [&str; 5] = ["view:", "run for:", "read loosely:", "title:", "theme:"];
 
 #[derive(Clone, Debug)]
 pub(super) struct Setup {
@@ -30,10 +28,7 @@ impl Setup {
     }
 
     pub(super) fn lines(&self) -> Vec<String> {
-        let text = to_text(&Question::asking(&self.scenario.bare_setup()));
-        let is_setting =
-            |line: &&str| line.contains([':', '=']) && !OF_PAGE.iter().any(|name| line.starts_with(name));
-        text.lines().filter(is_setting).map(String::from).collect()
+        setup_lines(&self.scenario)
     }
 
     /// Another system, by its id, or a kind of replication. It keeps the number of nodes, if the reader has changed that.
