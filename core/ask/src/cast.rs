@@ -28,6 +28,7 @@ const CROSSINGS: u64 = 6;
 
 /// The price of a setup while nothing fails. `None` if that request fails, or if nobody takes over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::struct_field_names, reason = "every time has its unit in its name")]
 pub struct Calm {
     pub write_ns: Option<u64>,
     pub read_ns: Option<u64>,

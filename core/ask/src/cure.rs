@@ -111,7 +111,7 @@ impl Study {
                 searches: 0,
                 pace,
             };
-            doctor.search().await;
+            Box::pin(doctor.search()).await;
             let priced = doctor.candidates.into_iter().filter(|candidate| candidate.worse.is_some());
             let Candidate { study, answer, worse, .. } =
                 priced.min_by_key(|candidate| (candidate.harm(), candidate.rank()))?;

@@ -26,7 +26,7 @@ pub fn budget_of(scenario: &Scenario) -> Budget {
             Verb::Stop(_) | Verb::Upgrade(_) | Verb::Rebuild(_) => crashes += 1,
             Verb::Crash(unit) => others += size(unit),
             Verb::Pause(..) | Verb::Cut(..) | Verb::Split(_) | Verb::Skew(..) | Verb::Loss(_, _, 1..) => {
-                others += 1
+                others += 1;
             }
             _ => {}
         }

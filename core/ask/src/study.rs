@@ -94,7 +94,9 @@ impl Study {
                     break;
                 }
                 if self.simulator.steps() - steps_before > MOST_STEPS {
-                    answers.iter_mut().for_each(|answer| answer.add_doubt(entry.budget, Doubt::TooLarge));
+                    for answer in &mut answers {
+                        answer.add_doubt(entry.budget, Doubt::TooLarge);
+                    }
                     break;
                 }
                 let is_useful = open.any(|answer| entry.shows.contains(&answer.symptom));

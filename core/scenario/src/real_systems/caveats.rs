@@ -136,7 +136,6 @@ fn confirms_alone(setup: &Scenario) -> bool {
 fn at_stake(ability: Ability, scene: &Scene<'_>) -> &'static [Symptom] {
     match ability {
         Ability::Delete | Ability::DeleteConflict => &[DeletedReturns],
-        Ability::Read | Ability::FollowerRead => READS,
         Ability::Conflict => &[LostWrite, Overwritten],
         Ability::Client => &[],
         Ability::Clock if scene.trace.keeps != StorageKind::Log => LOSSES,
@@ -144,7 +143,7 @@ fn at_stake(ability: Ability, scene: &Scene<'_>) -> &'static [Symptom] {
         Ability::Clock if scene.has_failover() && confirms_alone(scene.scenario) => {
             &[OldRead, OwnWrite, TwoWriters]
         }
-        Ability::Clock => READS,
+        Ability::Clock | Ability::Read | Ability::FollowerRead => READS,
         _ => Symptom::ALL,
     }
 }

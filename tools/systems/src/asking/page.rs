@@ -171,7 +171,7 @@ impl Asking {
         match control.split_once(' ').unwrap_or((control, "")) {
             ("system", _) => setups[at] = setup.switched(value)?,
             ("nodes", _) => {
-                setups[at] = setup.resized(value.parse().map_err(|_| "that is no number of nodes")?)?
+                setups[at] = setup.resized(value.parse().map_err(|_| "that is no number of nodes")?)?;
             }
             ("set", own_key) => setups[at] = setup.tuned(own_key, value)?,
             ("rule", key) => setups[at] = setup.with(key, value)?,
