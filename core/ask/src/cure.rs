@@ -12,7 +12,6 @@ use crate::{
 use alloc::{boxed::Box, vec::Vec};
 use core::cmp::Reverse;
 use quorate_model::{
-    protocol::leader_follower::Waits,
     real_systems::Footing,
     results::Engine,
     scenario::Scenario,
@@ -56,6 +55,10 @@ impl Candidate {
             _ => true,
         };
         self.worse.iter().flatten().filter(is_serious).count()
+    }
+
+    fn loses_more(&self) -> bool {
+        self.worse.iter().flatten().any(|answer| answer.symptom == Symptom::LostWrite)
     }
 
     fn reach(&self) -> Difficulty {
@@ -112,7 +115,11 @@ impl Study {
                 pace,
             };
             Box::pin(doctor.search()).await;
-            let priced = doctor.candidates.into_iter().filter(|candidate| candidate.worse.is_some());
+            // Only the first failover is worth a risk to the data.
+            let has_spare = !self.cast.has_leader || self.cast.calm.failover_ns.is_some();
+            let is_fit =
+                |candidate: &Candidate| candidate.worse.is_some() && !(has_spare && candidate.loses_more());
+            let priced = doctor.candidates.into_iter().filter(is_fit);
             let Candidate { study, answer, worse, .. } =
                 priced.min_by_key(|candidate| (candidate.harm(), candidate.rank()))?;
             let keys = knobs::changed_keys(self.setup(), study.setup());
@@ -125,12 +132,13 @@ impl Doctor<'_> {
     async fn search(&mut self) {
         let knobs = knobs::all(self.study.setup(), self.patient.symptom);
         let usual = self.replay(self.study.setup(), &self.stories[0]).map(|(_, course)| course);
-        // Only a setting that does something in the patient's story can be the first of a pair.
+        // The first setting of a pair must do something in the patient's story, or take back one of the reader's.
         let mut movers = Vec::new();
         for knob in &knobs {
             let Some(changed) = knob.turn(self.study.setup()) else { continue };
             let course = self.consider(&changed, 1, knob.is_size()).await;
             if knob.is_size()
+                || knob.restores_default(self.study.setup())
                 || course.is_some_and(|course| Some(course) != usual)
                 || !knobs::is_accepted(&changed)
             {
@@ -251,9 +259,8 @@ impl Study {
         let (old, new) = (self.cast.calm, study.cast.calm);
         let keeps = |old: Option<u64>, new: Option<u64>| old.is_none() || new.is_some();
         let is_textbook = |study: &Study| study.footing.as_ref().is_some_and(Footing::is_textbook);
-        let is_blind = |setup: &Scenario| setup.modes()[0].leader.ack.waits == Waits::Nothing;
-        let is_usable = new.write_ns.is_some()
-            && (is_blind(self.setup()) || !is_blind(changed))
+        // A write that takes no time has had no answer.
+        let is_usable = new.write_ns.is_some_and(|ns| ns > 0 || old.write_ns == Some(0))
             && keeps(old.read_ns, new.read_ns)
             && keeps(old.failover_ns, new.failover_ns)
             && (is_textbook(self) || !is_textbook(&study));

@@ -34,6 +34,12 @@ impl Knob {
         matches!(self, Knob::Nodes(_) | Knob::Copies(_))
     }
 
+    pub(crate) fn restores_default(&self, setup: &Scenario) -> bool {
+        let (Knob::Own(key, value), Some(chosen)) = (self, &setup.modes()[0].system) else { return false };
+        chosen.get(key) != value
+            && chosen.settings().any(|own| own.key == *key && chosen.default(own) == value)
+    }
+
     /// `None` if the change is impossible, or the real server would refuse it.
     pub(crate) fn turn(&self, setup: &Scenario) -> Option<Scenario> {
         let edits = match self {

@@ -30,6 +30,10 @@ impl Weather {
         Weather { events, settings: Vec::new() }
     }
 
+    pub(crate) fn of_slow_links(some: &[NodeId], others: &[NodeId], cast: &Cast) -> Self {
+        Weather::of_events(vec![Verb::SlowLink(peers(some), peers(others), cast.lag_ns)])
+    }
+
     pub(crate) fn add_to(&self, script: &mut Script, at_ns: u64) {
         script.add(at_ns, Role::Lag, self.events.iter().cloned());
         script.settings.extend(self.settings.iter().cloned());
@@ -41,6 +45,8 @@ pub(crate) struct Lags {
     pub(crate) late: Weather,
     /// The link from the first node to the last copy is slow.
     pub(crate) one_link: Weather,
+    /// The followers have a write in memory long before it is on their disks.
+    pub(crate) slow_disks: Weather,
     /// The calm comes first.
     pub(crate) all: Vec<Weather>,
 }
@@ -52,12 +58,11 @@ impl Lags {
             return Lags {
                 late: Weather::default(),
                 one_link: Weather::default(),
+                slow_disks: Weather::default(),
                 all: vec![Weather::default()],
             };
         };
-        let slow = |some: &[NodeId], others: &[NodeId]| {
-            Weather::of_events(vec![Verb::SlowLink(peers(some), peers(others), cast.lag_ns)])
-        };
+        let slow = |some: &[NodeId], others: &[NodeId]| Weather::of_slow_links(some, others, cast);
         let (one_link, all_links) = (slow(first, last), slow(first, followers));
         let interval = late_interval(setup, cast);
         let mut all = vec![Weather::default()];
@@ -75,7 +80,9 @@ impl Lags {
                 followers.iter().map(|node| Verb::Lag(*node, cast.lag_ns)).collect(),
             ));
         }
-        Lags { late: interval.unwrap_or(all_links), one_link, all }
+        let slow_disks =
+            Weather::of_events(followers.iter().map(|node| Verb::SlowDisk(*node, cast.lag_ns)).collect());
+        Lags { late: interval.unwrap_or(all_links), one_link, slow_disks, all }
     }
 }
 

@@ -141,6 +141,15 @@ impl Library<'_> {
         for weather in &lags.all {
             self.write(OneRequest { weather: weather.clone(), ..OneRequest::default() });
         }
+        // Only the copies that confirm the write get it in time. They are the last ones, because a read asks those last.
+        for count in (2..cast.copies.len().min(MOST_TOGETHER + 1))
+            .filter(|_| !cast.has_leader && cast.copies.len() > 3)
+        {
+            let (others, holders) = cast.copies.split_at(cast.copies.len() - count);
+            let (weather, doors) =
+                (Weather::of_slow_links(holders, others, cast), [holders[0], others[others.len() - 1]]);
+            self.write(OneRequest { weather, doors: Some(doors), ..OneRequest::default() });
+        }
         let races = [(OF_RACE, Request::Write(2), 0), (OF_DELETE, Request::Delete, cast.trip_ns + MS)];
         for (shows, request, gap_ns) in races {
             for weather in [Weather::default(), lags.late.clone()] {
@@ -150,7 +159,8 @@ impl Library<'_> {
                 );
             }
         }
-        let late = Verb::Delay(Peer::Node(cast.first()), Peer::Client(ANN), cast.timeout_ns + SECOND / 2, 1);
+        let delay_ns = cast.timeout_ns + self.setup.experiment().retry_wait_ns() + SECOND / 2;
+        let late = Verb::Delay(Peer::Node(cast.first()), Peer::Client(ANN), delay_ns, 1);
         self.add(OF_NO_ANSWER, Plot::NoAnswer(Mishap::of(Fault::LateAnswer, late)));
     }
 
@@ -301,6 +311,10 @@ impl Library<'_> {
         for stop in STOPS.into_iter().rev() {
             self.write_and_delete(OneRequest { downtime_ns: Some(SECOND), ..hit_by(stop(nodes)) });
         }
+        if let [first, _, ..] = copies[..] {
+            let (weather, outage) = (self.lags.slow_disks.clone(), Mishap::power_loss(nodes).fatal_to(first));
+            self.write_and_delete(OneRequest { weather, downtime_ns: Some(SECOND), ..hit_by(outage) });
+        }
         self.outage(Mishap::crash(copies));
         self.outage(Mishap::crash(nodes));
         if let [_, _, .., last] = copies[..] {
@@ -324,6 +338,10 @@ impl Library<'_> {
                 });
             }
         }
+        // The others have confirmed from memory, and the only disk with the write is gone.
+        let (weather, [_, downtime_ns]) = (self.lags.slow_disks.clone(), self.downtimes());
+        let outage = Mishap::power_loss(holders).fatal_to(holders[0]);
+        self.write_and_delete(OneRequest { weather, unsent: others.into(), downtime_ns, ..hit_by(outage) });
     }
 
     /// Some copies miss a write. Then others stop, and the first ones are back.

@@ -100,6 +100,13 @@ impl Mishap {
         Mishap { nodes: nodes.into(), repair: vec![Verb::Heal(None)], ..Mishap::of(Fault::Split, cut) }
     }
 
+    /// The same, but this node never comes back.
+    pub(crate) fn fatal_to(mut self, node: NodeId) -> Self {
+        self.repair.retain(|verb| *verb != Verb::Up(Unit::Node(node)));
+        self.nodes.retain(|other| *other != node);
+        self
+    }
+
     pub(crate) fn and(mut self, other: Mishap) -> Self {
         self.faults.extend(other.faults);
         self.nodes.extend(other.nodes);

@@ -50,6 +50,8 @@ pub(crate) struct OneRequest {
     pub(crate) unsent: Vec<NodeId>,
     /// The repair comes this soon. By default it waits for all timeouts.
     pub(crate) downtime_ns: Option<u64>,
+    /// The nodes that coordinate the request and the first read, in place of the usual ones.
+    pub(crate) doors: Option<[NodeId; 2]>,
     /// Other writes keep the disk busy.
     pub(crate) is_busy: bool,
 }
@@ -141,7 +143,8 @@ impl<'a> Author<'a> {
         let lose_next = |node: &NodeId| Verb::Lose(Peer::Node(first), Peer::Node(*node), 1);
         script.add(begin_ns, Role::Lag, plot.unsent.iter().map(lose_next));
         let request = if plot.is_delete { Request::Delete } else { Request::Write(2) };
-        script.add(begin_ns, Role::Subject, [request.by(ANN, cast.door(first))]);
+        let door = plot.doors.map(|[of_request, _]| of_request).or(cast.door(first));
+        script.add(begin_ns, Role::Subject, [request.by(ANN, door)]);
         let hit_ns = match plot.moment_ns.map(|ns| begin_ns + ns).or_else(|| self.acknowledged_ns(&script)) {
             // A message can only die with its sender if that stops soon.
             Some(ns) if !plot.unsent.is_empty() && ns - begin_ns > cast.lag_ns + cast.trip_ns => return None,
@@ -163,7 +166,12 @@ impl<'a> Author<'a> {
         let running = without(cast.followers(), &after.down);
         let (last, mut now_ns) = if after.is_nothing() { (before, hit_ns) } else { (after, hit_ns + MS) };
         if after.is_nothing() {
-            look(&mut script, now_ns + MS, &outermost(&without(&running, &before.down)));
+            let doors = plot
+                .doors
+                .map(|[_, of_read]| of_read)
+                .into_iter()
+                .chain(outermost(&without(&running, &before.down)));
+            look(&mut script, now_ns + MS, &once_each(doors));
         } else {
             script.add(hit_ns, Role::Fault, after.start.iter().cloned());
             script.add(now_ns, Role::Repair, before.repair.iter().cloned());

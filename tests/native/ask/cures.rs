@@ -56,7 +56,15 @@ fn the_usual_cures_are_found() {
 
 #[test]
 fn a_write_that_nobody_answers_is_no_cure_for_an_outage() {
-    assert_eq!(cure("system: mongodb", Symptom::WritesStop), ["nodes: 5"]);
+    for setup in ["system: mongodb", "system: mongodb\nw = 1"] {
+        assert_eq!(cure(setup, Symptom::WritesStop), ["nodes: 5"], "{setup}");
+    }
+}
+
+#[test]
+fn two_settings_that_do_nothing_alone_can_be_a_cure() {
+    let setup = "system: mysql\nnodes: 1\nsync_binlog = 0\ninnodb_flush_log_at_trx_commit = 2";
+    assert_eq!(cure(setup, Symptom::LostWrite).len(), 2);
 }
 
 #[test]
@@ -104,4 +112,11 @@ fn a_run_without_a_read_gets_no_hint_about_reads() {
     assert!(explained(write).risk.is_none());
     let risk = explained(&format!("{write}\nat 2 s Ann reads x")).risk.expect("a read can be stale");
     assert!(risk.choice.label.contains("old data"), "{}", risk.choice.label);
+}
+
+#[test]
+fn no_cure_for_an_outage_gives_up_acknowledged_writes() {
+    let asked = Asked::new("system: postgresql\nsynchronous_mode = on");
+    let cure = at_once(async |pace| asked.study.cure(Symptom::WritesStop, &asked.answers, pace).await);
+    assert!(cure.is_none_or(|cure| Asked::of(&cure.setup).answer(Symptom::LostWrite).needs().is_none()));
 }

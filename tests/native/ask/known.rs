@@ -49,3 +49,29 @@ fn a_symptom_that_a_system_cant_have_gets_no_answer() {
     assert!(!Asked::new("system: kafka").answer(Symptom::DeletedReturns).applies);
     assert!(!Asked::new("system: cassandra").answer(Symptom::TwoWriters).applies);
 }
+
+#[test]
+fn a_local_quorum_and_a_quorum_of_two_data_centres_can_miss_each_other() {
+    let sites = "system: cassandra\ndata centre A: 3 nodes\ndata centre B: 3 nodes";
+    let needs = |write| {
+        Asked::new(&format!("{sites}\nwrite level: {write}\nread level: quorum"))
+            .answer(Symptom::OldRead)
+            .needs()
+    };
+    assert_eq!(["local-quorum", "quorum"].map(needs), [Some(Budget::NoFailure), Some(Budget::OneFailure)]);
+}
+
+#[test]
+fn a_standby_that_confirms_from_memory_can_lose_the_write_with_its_power() {
+    let needs = |commit| {
+        let setup = format!("system: postgresql\nsynchronous_mode = on\nsynchronous_commit = {commit}");
+        Asked::new(&setup).answer(Symptom::LostWrite).needs()
+    };
+    assert_eq!(["remote_write", "on"].map(needs), [Some(Budget::TwoFailures), None]);
+}
+
+#[test]
+fn a_late_answer_is_enough_for_a_duplicate() {
+    let asked = Asked::new("system: kafka\nenable.idempotence = false");
+    assert_eq!(asked.answer(Symptom::AppliedTwice).needs(), Some(Budget::NoFailure));
+}

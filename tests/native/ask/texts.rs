@@ -45,3 +45,28 @@ fn a_setup_without_replication_gets_a_leader_and_says_so() {
     let question = Question::read("nodes: 3").expect("a text");
     assert!(to_text(&question.scenario).contains("replication: leader") && question.assumed.len() == 1);
 }
+
+#[test]
+fn a_connection_string_gives_its_options_and_not_its_password() {
+    let string = "URI=\"mongodb://me:secret@a:1,b:1,c:1/app?replicaSet=rs0&w=3&wtimeoutMS=1000&maxStalenessSeconds=90\"";
+    let question = Question::read(string).expect("a connection string");
+    let text = to_text(&question.scenario);
+    assert!(
+        text.contains("w: 3")
+            && text.contains("wtimeout: 1000")
+            && !format!("{question:?}").contains("secret"),
+        "{text}"
+    );
+    assert_eq!(question.ignored.len(), 1);
+}
+
+#[test]
+fn the_link_of_another_site_is_no_setup() {
+    assert!(Question::read("postgres://a,b,c/?").is_err());
+}
+
+#[test]
+fn cql_that_decides_the_answers_is_never_passed_over_in_silence() {
+    let cql = "CREATE KEYSPACE shop WITH replication = {'class':'NetworkTopologyStrategy','dc1':3,'dc2':3};\nCONSISTENCY QUORUM;";
+    assert_eq!(Question::read(cql).expect("a keyspace").ignored.len(), 2);
+}

@@ -1,6 +1,9 @@
 //! The lines `what can go wrong?` and `expect never …`, and the reading of any input as that question.
 
-use super::{Fields, Reading, Remark, derived, from_text, is_text, read::split, remark::plain, written_out};
+use super::{
+    Fields, Reading, Remark, connection_string, derived, from_text, is_text, read::split, remark::plain,
+    written_out,
+};
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
     real_systems::{ClusterSize, ConfigReport, LineEffect, SYSTEMS, SystemConfig, refusal},
@@ -94,9 +97,22 @@ pub struct Ignored {
 }
 
 impl Question {
-    /// Reads a scenario text, an address or a configuration.
+    /// Reads a scenario text, an address, a configuration or a connection string.
     pub fn read(input: &str) -> Result<Question, Vec<Remark>> {
-        let is_address = !is_text(input) && parse(input).problems.iter().all(|problem| problem.field == "v");
+        if let Some(connection) = connection_string::read(input) {
+            let mut question = Question::of_text(&connection.text)?;
+            question.assumed.push(connection.assumed);
+            question.ignored.extend(connection.ignored);
+            return Ok(question);
+        }
+        // The link of another site has none of our fields, and would open our first example.
+        let has_our_field = input
+            .trim()
+            .split(['#', '?', '&'])
+            .any(|field| ["v=", "s=", "z=", "sys="].iter().any(|key| field.starts_with(key)));
+        let is_address = has_our_field
+            && !is_text(input)
+            && parse(input).problems.iter().all(|problem| problem.field == "v");
         if is_address {
             return Ok(Question::of(&parse(input).scenario));
         }
@@ -181,6 +197,8 @@ impl Question {
             format!("v=1&s=blank&model={model}{}&sys={system}&set={settings}", size.unwrap_or_default());
         let differs =
             |effect| matches!(effect, LineEffect::Unsupported | LineEffect::Wrong | LineEffect::Unknown);
+        let unread: Vec<Ignored> =
+            file.lines.iter().filter_map(|line| unread_statement(&line.name, &line.value)).collect();
         let ignored = file.lines.into_iter().filter(|line| differs(line.effect)).map(|line| Ignored {
             line: Some(if line.value.is_empty() {
                 line.name
@@ -190,7 +208,7 @@ impl Question {
             message: line.note,
         });
         let mut question = Question { assumed, ..Question::of(&parse(&address).scenario) };
-        question.ignored.extend(ignored);
+        question.ignored.extend(ignored.chain(unread));
         Some(Ok(question))
     }
 
@@ -220,6 +238,20 @@ impl Question {
         };
         (0..count).map(|at| self.scenario.only_setup(at)).collect()
     }
+}
+
+/// The statements of CQL that decide answers, and that the reader of configurations passes over.
+fn unread_statement(name: &str, value: &str) -> Option<Ignored> {
+    // The map has one entry for its class, and one for each data centre.
+    let has_several_sites = value.contains("NetworkTopologyStrategy") && value.matches(':').count() > 2;
+    let message = match name {
+        "consistency" => "We don’t read levels from CQL. Choose those of writes and reads as settings.",
+        _ if has_several_sites => {
+            "We count all copies as one data centre. For several, write lines such as “data centre A: 3 nodes”."
+        }
+        _ => return None,
+    };
+    Some(Ignored { line: Some(format!("{name} {value}")), message: message.into() })
 }
 
 fn starts_with_word(line: &str, word: &str) -> bool {

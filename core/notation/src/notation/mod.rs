@@ -21,6 +21,7 @@ mod answer;
 mod asking;
 mod cast;
 mod complete;
+mod connection_string;
 mod events;
 mod expectation;
 mod plot;

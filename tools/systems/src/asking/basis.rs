@@ -13,7 +13,7 @@ use quorate_model::real_systems::{Incident, SystemConfig};
 const TRIED: [&str; 4] = [
     "One client writes, deletes or reads a key, and another looks on. Around that, nodes crash, lose power or freeze, the network splits, or a clock is wrong.",
     "Lag below every timeout is no failure, and neither is one late answer. A message that a crashing node hadn’t sent yet is part of that crash.",
-    "Writes stop if no node confirms one after all timeouts have passed. The pause of a failover doesn’t count.",
+    "Writes stop if no node confirms one after all timeouts have passed. A client may try any node. The pause of a failover doesn’t count, and a lost rack or data centre counts as one crash per node.",
     "“Not found” is green only where a rule says why.",
 ];
 

@@ -45,7 +45,10 @@ impl Page {
 
 impl Tool for Page {
     fn go_to(&mut self, address: &str) {
-        *self = Page::new(address);
+        *self = match self {
+            Page::Asking(page) if let Some(earlier) = page.back_at(address) => Page::Asking(earlier.into()),
+            _ => Page::new(address),
+        };
     }
 
     fn address(&self) -> String {
@@ -83,6 +86,10 @@ pub struct Asking {
     panel: Option<Panel>,
     /// The reader's last paste, until a control changes the setup.
     pasted: Option<String>,
+    /// The text in the box, if we have refused it.
+    draft: Option<String>,
+    /// The address and the question of the last paste. An address can't hold its warnings.
+    origin: Option<(String, Question)>,
     /// Why the last input changed nothing.
     refusal: Option<String>,
     is_playing: bool,
@@ -108,9 +115,18 @@ impl Asking {
             setups,
             panel: None,
             pasted: None,
+            draft: None,
+            origin: None,
             refusal: None,
             is_playing: false,
         }
+    }
+
+    /// The page of the last paste, if the address is its own.
+    fn back_at(&self, address: &str) -> Option<Self> {
+        let (_, question) =
+            self.origin.as_ref().filter(|(own, _)| own == address.trim_start_matches(['#', '?']))?;
+        Some(Asking { origin: self.origin.clone(), ..Asking::of(question.clone()) })
     }
 
     /// The link can't hold the lines that we don't simulate, so it only says that there were some.
@@ -154,14 +170,16 @@ impl Asking {
     }
 
     fn paste(&mut self, text: &str) -> Result<(), String> {
+        self.draft = None;
         if self.pasted.as_deref() == Some(text) || text.trim().is_empty() {
             return Ok(());
         }
         let question = Question::read(text).map_err(|errors| {
-            self.panel = Some(Panel::Paste);
+            (self.panel, self.draft) = (Some(Panel::Paste), Some(text.into()));
             first_error(errors)
         })?;
         *self = Asking { pasted: Some(text.into()), ..Asking::of(question) };
+        self.origin = Some((self.address(), self.survey.question.clone()));
         Ok(())
     }
 
@@ -200,7 +218,7 @@ impl Asking {
             let is_of_paste = |line: &Option<String>| line.is_some() || old.scenario.added().is_read_loosely;
             question.ignored.extend(old.ignored.iter().filter(|ignored| is_of_paste(&ignored.line)).cloned());
         }
-        *self = Asking { panel: self.panel, ..Asking::of(question) };
+        *self = Asking { panel: self.panel, origin: self.origin.take(), ..Asking::of(question) };
         Ok(())
     }
 
@@ -209,7 +227,8 @@ impl Asking {
             .refusal
             .as_ref()
             .map(|why| tag("p", "refusal").with("role", "alert").with_text(capital(why)));
-        let text = self.pasted.clone().unwrap_or_else(|| text_of(&self.setups));
+        let text =
+            self.draft.clone().or_else(|| self.pasted.clone()).unwrap_or_else(|| text_of(&self.setups));
         let answers = tag("div", if self.setups.len() > 1 { "wrap asking two" } else { "wrap asking" })
             .child(Element::new("h1").with_text("What can go wrong?"))
             .children(elements(&self.survey, Surface::Page { is_playing: self.is_playing }))

@@ -68,6 +68,16 @@ fn a_pasted_line_that_is_not_simulated_is_named_and_the_link_remembers_it() {
 fn a_wrong_paste_keeps_the_setup_and_says_why() {
     let page = after("", &[("system@0", "kafka"), ("paste", "system: kafka\nacks = many")]);
     assert!(html(&page).contains("Line 2:") && page.address().contains("sys=kafka"), "{}", html(&page));
+    assert!(html(&page).contains("acks = many</textarea>"), "{}", html(&page));
+}
+
+#[test]
+fn going_back_to_a_paste_brings_back_its_warnings() {
+    let paste = ("paste", "synchronous_commit = on\nfsync = off\n");
+    let (pasted, mut page) = (after("", &[paste]), after("", &[paste, ("nodes@0", "5")]));
+    page.go_to(&pasted.address());
+    page.finish();
+    assert_eq!(html(&page), html(&pasted));
 }
 
 #[test]
