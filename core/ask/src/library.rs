@@ -150,12 +150,22 @@ impl Library<'_> {
                 (Weather::of_slow_links(holders, others, cast), [holders[0], others[others.len() - 1]]);
             self.write(OneRequest { weather, doors: Some(doors), ..OneRequest::default() });
         }
-        let races = [(OF_RACE, Request::Write(2), 0), (OF_DELETE, Request::Delete, cast.trip_ns + MS)];
-        for (shows, request, gap_ns) in races {
+        let races = [
+            (OF_RACE, true, Request::Write(2), 0),
+            (OF_RACE, false, Request::Write(2), 0),
+            (OF_DELETE, false, Request::Delete, cast.trip_ns + MS),
+        ];
+        for (shows, has_row, request, gap_ns) in races {
             for weather in [Weather::default(), lags.late.clone()] {
                 self.add(
                     shows,
-                    Plot::TwoClients(TwoClients { request, gap_ns, mishap: Mishap::default(), weather }),
+                    Plot::TwoClients(TwoClients {
+                        has_row,
+                        request,
+                        gap_ns,
+                        mishap: Mishap::default(),
+                        weather,
+                    }),
                 );
             }
         }
@@ -230,7 +240,10 @@ impl Library<'_> {
         for whose in [Peer::Client(ANN), Peer::Node(cast.first())] {
             for (shows, request) in [(OF_CLOCK, Request::Write(2)), (OF_DELETE, Request::Delete)] {
                 let (mishap, weather) = (Mishap::wrong_clock(whose), Weather::default());
-                self.add(shows, Plot::TwoClients(TwoClients { request, gap_ns: SECOND, mishap, weather }));
+                self.add(
+                    shows,
+                    Plot::TwoClients(TwoClients { has_row: false, request, gap_ns: SECOND, mishap, weather }),
+                );
             }
         }
     }
@@ -311,10 +324,7 @@ impl Library<'_> {
         for stop in STOPS.into_iter().rev() {
             self.write_and_delete(OneRequest { downtime_ns: Some(SECOND), ..hit_by(stop(nodes)) });
         }
-        if let [first, _, ..] = copies[..] {
-            let (weather, outage) = (self.lags.slow_disks.clone(), Mishap::power_loss(nodes).fatal_to(first));
-            self.write_and_delete(OneRequest { weather, downtime_ns: Some(SECOND), ..hit_by(outage) });
-        }
+        self.only_disk_is_gone(nodes, &[]);
         self.outage(Mishap::crash(copies));
         self.outage(Mishap::crash(nodes));
         if let [_, _, .., last] = copies[..] {
@@ -338,10 +348,17 @@ impl Library<'_> {
                 });
             }
         }
-        // The others have confirmed from memory, and the only disk with the write is gone.
+        self.only_disk_is_gone(holders, others);
+    }
+
+    /// Followers confirm a write from memory, and lose power with the first node. One of them replaces it.
+    fn only_disk_is_gone(&mut self, failing: &[NodeId], unsent: &[NodeId]) {
+        if self.cast.has_leader && self.cast.calm.failover_ns.is_none() || self.cast.followers().is_empty() {
+            return;
+        }
         let (weather, [_, downtime_ns]) = (self.lags.slow_disks.clone(), self.downtimes());
-        let outage = Mishap::power_loss(holders).fatal_to(holders[0]);
-        self.write_and_delete(OneRequest { weather, unsent: others.into(), downtime_ns, ..hit_by(outage) });
+        let outage = Mishap::power_loss(failing).fatal_to(self.cast.first());
+        self.write_and_delete(OneRequest { weather, unsent: unsent.into(), downtime_ns, ..hit_by(outage) });
     }
 
     /// Some copies miss a write. Then others stop, and the first ones are back.

@@ -69,6 +69,8 @@ pub(crate) struct Takeover {
 /// Ben writes through one node, and then Ann changes the key through another.
 #[derive(Clone, Debug)]
 pub(crate) struct TwoClients {
+    /// Two inserts of a row can end differently from two updates.
+    pub(crate) has_row: bool,
     pub(crate) request: Request,
     pub(crate) gap_ns: u64,
     pub(crate) mishap: Mishap,
@@ -278,11 +280,12 @@ impl<'a> Author<'a> {
         script.until(at_ns + cast.timeout_ns.min(cast.settle_ns) + SECOND)
     }
 
-    fn two_clients(&self, TwoClients { request, gap_ns, mishap, weather }: &TwoClients) -> Script {
+    fn two_clients(&self, TwoClients { has_row, request, gap_ns, mishap, weather }: &TwoClients) -> Script {
         let (cast, mut script) = (self.cast, self.cast.blank());
         let (begin_ns, far_node) = (cast.trouble_ns(), cast.copies.last().copied());
         script.add(0, Role::Fault, mishap.start.iter().cloned());
-        weather.add_to(&mut script, cast.start_ns);
+        script.add(cast.start_ns, Role::Opening, has_row.then(|| Request::Write(0).by(ANN, None)));
+        weather.add_to(&mut script, cast.start_ns + SECOND / 2);
         script.add(
             begin_ns,
             Role::Opening,

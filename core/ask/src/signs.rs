@@ -53,10 +53,13 @@ impl<'a> Reader<'a> {
             Sign::Shown(_) => caveat.may_fake(symptom),
             _ => caveat.may_hide(symptom),
         };
-        self.caveats
-            .iter()
-            .find(overturns)
-            .map_or(sign, |caveat| Sign::Unclear(Doubt::LeftOut(caveat.sentence)))
+        let has_slow_disks = self.script.has(|verb| matches!(verb, Verb::SlowDisk(..)));
+        match self.caveats.iter().find(overturns) {
+            None => sign,
+            // A slow disk only exposes followers that confirm from memory, and the real ones are known not to.
+            Some(caveat) if has_slow_disks && caveat.is_spared(symptom) => Sign::Absent,
+            Some(caveat) => Sign::Unclear(Doubt::LeftOut(caveat.sentence)),
+        }
     }
 
     /// True if an acknowledged write is lost in this run.

@@ -12,6 +12,8 @@ fn is_about(story: &Story, symptom: Symptom) -> bool {
     let request = |at| story.trace().operation(at);
     match (symptom, story.fact.point) {
         (Symptom::LostWrite | Symptom::Overwritten, Point::Lost { .. } | Point::Overwritten { .. })
+        | (Symptom::Overwritten, Point::Conflict { .. })
+        | (Symptom::WritesStop, Point::SavedAnyway { read: None, .. })
         | (Symptom::TwoWriters, Point::TwoLeaders { .. })
         | (
             Symptom::AppliedTwice,
@@ -47,8 +49,10 @@ fn the_headline_of_every_story_names_its_symptom() {
             let told =
                 Told::new(&from_text(&text).scenario.unwrap_or_else(|| panic!("{text}"))).expect("a story");
             let title = told.headline.title.to_string();
-            println!("{symptom:?} | {setup:?} | {title}");
-            if !is_about(&told.story, symptom)
+            // Leaders that overwrite each other's values for good end up different, which is the larger news.
+            let is_swap =
+                symptom == Symptom::Overwritten && told.headline.second.to_string().contains("overwrites");
+            if !(is_about(&told.story, symptom) || is_swap)
                 || symptom == Symptom::DeletedReturns && !title.contains("delet")
             {
                 misses.push(format!("{symptom:?} opens on “{title}”:\n{text}"));

@@ -87,6 +87,11 @@ impl Caveat {
         matches!(self.real, Real::Worse(symptoms) | Real::Unknown(symptoms) if symptoms.contains(&symptom))
     }
 
+    /// True if the real system can only do better than the run in this symptom.
+    pub fn is_spared(&self, symptom: Symptom) -> bool {
+        matches!(self.real, Real::Better(symptoms) if symptoms.contains(&symptom))
+    }
+
     /// True if the real system might lack a symptom that the run has.
     pub fn may_fake(&self, symptom: Symptom) -> bool {
         self.is_textbook
