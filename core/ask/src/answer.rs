@@ -88,7 +88,7 @@ impl Answer {
         (self.not_found_within() >= Some(budget)).then_some(false)
     }
 
-    /// Whether "never within this budget" holds. `None` if we can't tell, or if it says nothing about this setup.
+    /// True if "never within this budget" holds. `None` if we can't tell, or if it says nothing about this setup.
     pub fn meets(&self, budget: Budget) -> Option<bool> {
         self.can_happen(budget).filter(|_| self.applies).map(|can_happen| !can_happen)
     }

@@ -20,7 +20,7 @@ use quorate_model::{
 const PILOT_WRITE_NS: u64 = 20_037 * MS;
 /// A longer timeout counts as "never".
 const LONGEST_WAIT_NS: u64 = 600 * SECOND;
-/// Stands in for the time of a request that fails.
+/// Replaces the time of a request that fails.
 const USUAL_TRIP_NS: u64 = 5 * MS;
 const LAGS_MS: [u64; 6] = [100, 50, 20, 10, 5, 2];
 /// A request may cross a slow link this many times, and must still beat every timeout.
@@ -203,7 +203,7 @@ fn patient_timeout_ns(setup: &Scenario) -> Option<u64> {
 }
 
 fn longest_wait_ns(setup: &Scenario) -> u64 {
-    /// Gossip needs about this long to convict a node, and leaders in several data centres to agree on their members.
+    /// Gossip needs about this long to convict a node, and leaders that vote to agree on their members.
     const GOSSIP_NS: u64 = 20 * SECOND;
     const MEMBERS_NS: u64 = 8 * SECOND;
     /// Votes can be split, so an election may need several rounds.
@@ -212,7 +212,10 @@ fn longest_wait_ns(setup: &Scenario) -> u64 {
     let (leader, election) = (&mode.leader, &setup.raft().rules);
     let waits: Vec<u64> = match setup.experiment().traits().family {
         Family::Leaderless => [mode.quorum.sync_ns, mode.quorum.gossip.map_or(0, |_| GOSSIP_NS)].into(),
-        Family::MultiLeader => patience_ns(leader).chain([mode.multi.exchange_ns, MEMBERS_NS]).collect(),
+        Family::MultiLeader => {
+            let members = setup.has_primary_component(mode).then_some(MEMBERS_NS);
+            patience_ns(leader).chain([mode.multi.exchange_ns]).chain(members).collect()
+        }
         Family::Raft => [ELECTION_ROUNDS * election.timeout_ns[1], 2 * election.lease_ns].into(),
         Family::Leader => {
             let reports = [leader.min_followers.map(|needed| needed.lag_ns), leader.drop_ns];

@@ -61,7 +61,7 @@ impl Shrinker<'_> {
         is_shown
     }
 
-    /// One request stands for all that failed.
+    /// One failed request is enough for a story.
     async fn keep_one_probe(&mut self) {
         let wants_write = self.symptom == Symptom::WritesStop;
         let (probes, others): (Vec<Step>, Vec<Step>) =

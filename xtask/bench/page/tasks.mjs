@@ -100,11 +100,14 @@ export function tasks(files, addressOf) {
     async* "What can go wrong?"(visit) {
       const answered = "!!document.querySelector('#tool:not([aria-busy]) .prevention')";
       await visit.open("systems/");
-      await visit.until(answered);
-      for (const system of ["etcd", "cassandra"]) {
-        const choose = () => visit.page.selectOption("[data-control='system@0']", system);
-        yield [`the list and a cure for ${system}`, await visit.measure(choose, `location.hash.includes("${system}") && ${answered}`)];
-      }
+      await visit.until();
+      // The search runs in a worker, so an idle page may still be waiting for it.
+      const choose = async (/** @type {string} */ system) => {
+        await visit.page.selectOption("[data-control='system@0']", system);
+        while (!await visit.page.evaluate(`location.hash.includes("${system}") && ${answered}`)) await visit.until();
+      };
+      await choose("mysql");
+      for (const system of ["etcd", "cassandra"]) yield [`showing the list for ${system}`, await visit.measure(() => choose(system), "true")];
     },
     async* widget(visit) {
       await visit.open("widget.html");

@@ -24,7 +24,7 @@ async function timeOf(page, updates) {
 }
 
 /** These move the clock near the end of the run. The widget draws again, and keeps its simulation. */
-export const REDRAWS = Array.from({ length: 20 }, (_, at) => `at=${66_000 + 100 * at}us`);
+export const REDRAWS = Array.from({ length: 20 }, (_, at) => `at=${50_000 + 100 * at}us`);
 
 /**
  * @param {Page} page
@@ -37,8 +37,8 @@ export async function widgetUpdate(page, site, edits) {
   await page.goto(`${site.url}/post.html`);
   await until(page, "!!document.querySelector('quorate-sim').shadowRoot?.querySelector('slot[hidden]')");
   const time = await timeOf(page, edits.map((edit) => `document.querySelector("quorate-sim").change("${edit}")`));
-  const lastTime = /\d+us/.exec(edits[edits.length - 1])?.[0];
-  await until(page, `document.querySelector('quorate-sim').scenario.includes('${lastTime}')`);
+  const lastUs = /(\d+)us/.exec(edits[edits.length - 1])?.[1], widget = "document.querySelector('quorate-sim')";
+  await until(page, `${widget}.scenario.includes('${lastUs}us') || ${widget}.shadowRoot.querySelector('[type=range]').value === '${lastUs}000'`);
   return time;
 }
 
