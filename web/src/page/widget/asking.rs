@@ -65,7 +65,7 @@ fn Answers(AskingProps { scenario, width, dispatch }: &AskingProps) -> Html {
                 Some((control, value)) if control == "row" => survey.borrow_mut().choose(&value),
                 // Undo leads back to the list.
                 Some(_) if let Some(address) = story_on_stage(&survey.borrow()) => {
-                    dispatch.emit(Action::Load(address))
+                    dispatch.emit(Action::Load(address));
                 }
                 _ => return,
             }
