@@ -96,7 +96,7 @@ pub const VISITS: &[Visit] = &[
     ),
     widget("ring widget", &[&["widget", "widget_ring"]], 8.0, 465),
     widget("ring widget from a text", &[WIDGET, &["widget_ring", "notation"]], 0.5, 1_000),
-    widget("timeline widget with chosen controls", &[WIDGET, &["widget_timeline", "prose"]], 0.5, 1_990),
+    widget("timeline widget with chosen controls", &[WIDGET, &["widget_timeline", "prose"]], 0.5, 2_020),
     widget("timeline widget", &[WIDGET, &["widget_timeline"]], 6.0, 1_365),
     widget("timeline widget from a text", &[WIDGET, &["widget_timeline", "notation"]], 3.0, 1_610),
     widget("widget that asks", &[WIDGET, &["asking"]], 0.3, 1_800),
