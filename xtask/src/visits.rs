@@ -99,7 +99,7 @@ pub const VISITS: &[Visit] = &[
     widget("timeline widget with chosen controls", &[WIDGET, &["widget_timeline", "prose"]], 0.5, 2_020),
     widget("timeline widget", &[WIDGET, &["widget_timeline"]], 6.0, 1_365),
     widget("timeline widget from a text", &[WIDGET, &["widget_timeline", "notation"]], 3.0, 1_610),
-    widget("widget that asks", &[WIDGET, &["asking"]], 0.3, 1_800),
+    widget("widget that asks", &[WIDGET, &["asking"]], 0.3, 2_050),
     widget("Raft widget", &[WIDGET, &["consensus"]], 1.0, 1_585),
     widget("several leaders widget", &[WIDGET, &["leaders"]], 0.3, 1_465),
     widget("hot spots widget", &[WIDGET, &["load"]], 0.3, 1_070),
@@ -114,7 +114,7 @@ pub const VISITS: &[Visit] = &[
     lesson("lesson on consensus", &[&["lesson_consensus"]], 3.0, 1_395),
     lesson("lesson on partitioning", &[&["lesson_partitioning"]], 3.0, 640),
     lesson("lesson on conflicts", &[&["lesson_conflicts"]], 1.5, 1_340),
-    lesson("lesson on load", &[&["lesson_load"]], 1.0, 860),
+    lesson("lesson on load", &[&["lesson_load"]], 1.0, 885),
     lesson("lesson on transactions", &[&["lesson_changes"]], 1.0, 640),
     page("lesson, then its link", &[&["lesson_replication"], TIMELINE], 2.0, 1_730),
 ];
