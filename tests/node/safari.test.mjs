@@ -15,7 +15,7 @@ const mdn = createRequire(import.meta.url)("@mdn/browser-compat-data");
 
 /** What we use although the oldest Safari lacks it, and why that does no harm. */
 const HARMLESS = Object.entries({
-  "only looks differ": ["cursor: default", "cursor: grab", "cursor: grabbing", "cursor: pointer", "resize", "scrollbar-width", "text-wrap"],
+  "only looks differ": ["cursor: default", "cursor: grab", "cursor: grabbing", "cursor: pointer", "field-sizing", "resize", "scrollbar-width", "text-wrap"],
   "for other browsers": [":-moz-progress-bar", "forced-color-adjust", ".connection"],
   "only for paper": ["@page", "break-after: avoid", ":details-content", "content-visibility"],
   "with scripts switched off, buttons show that do nothing": ["@media (scripting: none)"],
