@@ -194,7 +194,7 @@ pub fn never(never: Never, is_met: Option<bool>, answer: &Answer) -> String {
         Some(false) => {
             format!("Expected {line}: not met. {}.", capital(&finding(answer).unwrap_or_default()))
         }
-        None if !answer.applies => format!("Expected {line}: can’t tell. This setup has no such thing."),
+        None if !answer.applies => format!("Expected {line}: can’t tell. This symptom doesn’t apply."),
         None => {
             let reason = doubt(answer).filter(|_| answer.can_happen(never.within).is_none());
             format!(

@@ -25,8 +25,8 @@ pub(super) fn basis(survey: &Survey) -> Element {
         .with_text(format!("This page has simulated {}. ", several(runs, "run", "runs")))
         .child(deeper)
         .with_text(" tries every timing of a few failures, on a textbook cluster. ")
-        .child(Element::new("a").with("href", "../asking/").with_text("The guide"))
-        .with_text(" says how to check a configuration in CI.");
+        .child(Element::new("a").with("href", "../asking/").with_text("Learn how"))
+        .with_text(" to check a configuration in CI.");
     let tried = Element::new("details")
         .child(Element::new("summary").with_text("What we tried"))
         .children(TRIED.map(|text| Element::new("p").with_text(text)))
