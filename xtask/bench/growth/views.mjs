@@ -27,6 +27,13 @@ function draw(name, usual, unit, address) {
   return { ...call(`render: ${name}`, usual, unit, (size) => [address(size), { picture }]), covers: `picture ${picture}` };
 }
 
+/**
+ * A diagram ends with its last request, so one comes at the end of the run.
+ * @param {number} seconds
+ */
+const failoverAndLateRead = (seconds) =>
+  `v=1&s=split-brain&until=${seconds}s&do=2.put.x.1.c1_16.split.n1-c1.n2-n3-c2_72.put.x.2.c1_80.put.x.3.c2_96.heal_${1_000 * seconds - 100}.get.x.c2`;
+
 export const VIEWS = [
   call("render: the default picture", 10_000, "keys", (n) => [`v=1&s=quarter&keys=${n}`]),
   ...["ring", "walk", "owned", "moved"].map((picture) =>
@@ -37,7 +44,7 @@ export const VIEWS = [
   ...["sets", "matrix"].map((picture) => draw(picture, 10, "replicas", (n) => `v=1&s=five&nodes=${n}&rf=${n}`)),
   draw("staleness", 3, "replicas", (n) => `v=1&s=pbs-disk&nodes=${n}&rf=${n}`),
   ...Object.entries(LOADED).map(([kind, address]) => draw(`sequence, ${kind}`, 300, "ms", (n) => `${address}&until=${n}ms`)),
-  draw("sequence, a failover", 5, "s", (n) => `v=1&s=split-brain&until=${n}s`),
+  draw("sequence, a failover", 5, "s", failoverAndLateRead),
   draw("sequence, many clients", 6, "clients", (n) => `v=1&s=leader-follower&do=none&load=uniform&until=200ms&clients=${n}`),
   draw("sequence, many nodes", 6, "nodes", (n) => `${writes(20)}&nodes=${n}`),
   draw("story", 10, "writes", (n) => writes(n)),
