@@ -38,6 +38,7 @@ pub fn draw(seed: u64) -> (&'static View, Scenario) {
         let at_ns = scenario.experiment().until_ns() / 100 * u64::from(random.below(90));
         let mut menus = menus(view, &Results { at_ns, ..results.clone() });
         menus.retain(|menu| !menu.is_empty());
+        // A move that a text tells may offer only the settings in its sentence, which we don't draw from.
         let Some(menu) = menus.get(random.below(menus.len() as u32) as usize) else { continue };
         let Ok(next) = scenario.with_edits(&menu[random.below(menu.len() as u32) as usize]) else {
             continue;
