@@ -94,12 +94,13 @@ impl Posed {
     }
 }
 
-/// The picture of each challenge on the map. It shows the start, and so nothing of the solution.
-pub(crate) fn thumbnails() -> Outcome<Vec<File>> {
-    let file = |posed: &Posed| {
-        Ok((format!("{}tile.svg", posed.address()), thumbnail::of_scene(&Scene::new(posed.pictured())?)?))
+/// Each challenge's tile and link preview. They show the start, and so nothing of the solution.
+pub(crate) fn pictures() -> Outcome<Vec<File>> {
+    let files = |posed: &Posed| {
+        let headline = format!("Challenge: {}", posed.title);
+        thumbnail::with_preview(&posed.address(), &headline, &Scene::new(posed.pictured())?)
     };
-    all()?.iter().map(file).collect()
+    Ok(all()?.iter().map(files).collect::<Outcome<Vec<_>>>()?.concat())
 }
 
 pub(crate) fn page(templates: &Templates, all: &[Posed]) -> Outcome<Page> {
@@ -133,8 +134,18 @@ mod tests {
     }
 
     #[test]
+    fn a_link_preview_names_its_challenge_and_does_not_shade_the_moment_to_strike() {
+        let files = super::pictures().expect("pictures");
+        let (_, svg) =
+            files.iter().find(|(path, _)| path == "challenges/ok-and-gone/preview.svg").expect("a preview");
+        assert!(svg.contains(">Challenge: Ok,") && !svg.contains("only one copy"), "{svg}");
+    }
+
+    #[test]
     fn the_map_has_a_picture_of_its_own_for_each_challenge() {
-        let (all, files) = (super::all().expect("valid challenges"), super::thumbnails().expect("pictures"));
+        let (all, mut files) =
+            (super::all().expect("valid challenges"), super::pictures().expect("pictures"));
+        files.retain(|(path, _)| path.ends_with("tile.svg"));
         let map = super::page(&Templates::new(), &all).expect("the map").html.replace("&#x2f;", "/");
         assert_eq!(files.len(), all.len());
         for (path, svg) in &files {

@@ -46,14 +46,8 @@ pub(crate) fn pages(templates: &Templates, lessons: &[Lesson], challenges: &[Pos
 
 /// Each failure's tile and link preview.
 pub(crate) fn pictures() -> Outcome<Vec<File>> {
-    let mut files = Vec::new();
-    for case in all() {
-        let scene = scene(&case.text)?;
-        files.push((format!("{}tile.svg", path(&case)), thumbnail::of_scene(&scene)?));
-        let preview = crate::preview::of_picture(title(&case), &thumbnail::picture(&scene)?);
-        files.push((format!("{}preview.svg", path(&case)), preview));
-    }
-    Ok(files)
+    let files = |case: &Case| thumbnail::with_preview(&path(case), title(case), &scene(&case.text)?);
+    Ok(all().iter().map(files).collect::<Outcome<Vec<_>>>()?.concat())
 }
 
 /// The data for `tile.html`, on a page that is one folder below the root.

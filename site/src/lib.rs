@@ -72,8 +72,9 @@ pub fn files(site: Option<&str>) -> Outcome<Vec<File>> {
         guide.html = published_at(&guide.html, site.trim_end_matches('/'));
     }
     let challenges = challenges::all()?;
-    let drawn: Vec<DrawnPage> =
-        examples::own_pages().chain(challenges.iter().map(Posed::own_page)).collect::<Outcome<_>>()?;
+    let examples: Vec<DrawnPage> = examples::own_pages().collect::<Outcome<_>>()?;
+    let posed: Vec<DrawnPage> = challenges.iter().map(Posed::own_page).collect::<Outcome<_>>()?;
+    let drawn: Vec<&DrawnPage> = examples.iter().chain(&posed).collect();
     let mut files = Vec::new();
     let mut add = |path: &str, text: String| files.push((path.to_owned(), text));
     for page in &pages {
@@ -88,7 +89,7 @@ pub fn files(site: Option<&str>) -> Outcome<Vec<File>> {
     add("quorate.tmLanguage.json", notation::grammar());
     let index = search::index(&pages, &path::lessons()?, &glossary::terms()?, &challenges);
     add("search.json", templates.fill("search.json", index)?);
-    for (path, svg) in pictures()?.into_iter().chain(previews(&pages, &drawn)?) {
+    for (path, svg) in pictures()?.into_iter().chain(previews(&pages, &examples)?) {
         add(&path, svg);
     }
     let Some(site) = site else { return Ok(files) };
@@ -108,19 +109,19 @@ fn published_at(html: &str, site: &str) -> String {
     html.split("https://example.org/quorate").map(with_origin).collect::<Vec<_>>().join(site)
 }
 
-/// The pictures that pages load as images.
+/// The pictures that pages load as images, and the link previews of failures and challenges.
 fn pictures() -> Outcome<Vec<File>> {
     Ok([
         home::films()?,
         examples::thumbnails().collect::<Outcome<_>>()?,
         failures::pictures()?,
-        challenges::thumbnails()?,
+        challenges::pictures()?,
     ]
     .concat())
 }
 
-/// The picture that a link to each page shows. The build or `quorate copy` turns these files into PNG, once it has the site's address.
-fn previews(pages: &[Page], drawn: &[DrawnPage]) -> Outcome<Vec<File>> {
+/// The picture that a link to any other page shows. The build or `quorate copy` turns these files into PNG, once it has the site's address.
+fn previews(pages: &[Page], examples: &[DrawnPage]) -> Outcome<Vec<File>> {
     let file = |path: &str, svg: String| (format!("{path}preview.svg"), svg);
     let (playground, posters) = preview::PLAYGROUND;
     let mut files = vec![file(playground, preview::svg(&posters)?)];
@@ -128,7 +129,7 @@ fn previews(pages: &[Page], drawn: &[DrawnPage]) -> Outcome<Vec<File>> {
         let posters: Vec<&str> = page.posters.iter().map(String::as_str).collect();
         files.push(file(&page.path, preview::svg(&posters)?));
     }
-    for page in drawn {
+    for page in examples {
         let drawn = page.illustration()?;
         files.push(file(&page.path, preview::of_picture(&drawn.headline, &drawn.picture)));
     }

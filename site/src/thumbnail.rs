@@ -6,7 +6,7 @@ use quorate_figures::stage::Layout;
 use quorate_model::scenario::Pane;
 
 use crate::scene::Scene;
-use crate::{Outcome, scenario};
+use crate::{File, Outcome, preview, scenario};
 
 const ROOM: Room = Room { width: 660.0, height: Some(380.0) };
 /// A timing diagram that is taller than this share of its width loses its last setups.
@@ -21,15 +21,23 @@ pub(crate) fn file(address: &str) -> Outcome<String> {
     of_scene(&Scene::new(scenario(address)?.opened())?)
 }
 
+/// The tile and the link preview of the page in `folder`.
+pub(crate) fn with_preview(folder: &str, headline: &str, scene: &Scene) -> Outcome<[File; 2]> {
+    Ok([
+        (format!("{folder}tile.svg"), of_scene(scene)?),
+        (format!("{folder}preview.svg"), preview::of_picture(headline, &picture(scene)?)),
+    ])
+}
+
 /// The picture with its words: the stage, unless the run is about time.
-pub(crate) fn picture(scene: &Scene) -> Outcome<Element> {
+fn picture(scene: &Scene) -> Outcome<Element> {
     match scene.stage().filter(|_| !scene.scenario().is_drawn_to_scale()) {
         Some(stage) => Ok(stage.picture(&Layout::bare(&stage, ROOM), stage.fact())),
         None => scene.picture(ROOM),
     }
 }
 
-pub(crate) fn of_scene(scene: &Scene) -> Outcome<String> {
+fn of_scene(scene: &Scene) -> Outcome<String> {
     let picture = picture(scene)?;
     let (width, height) = picture.size();
     let is_cut = scene.scenario().shows(Pane::Time) && scene.scenario().is_drawn_to_scale();
