@@ -1,6 +1,7 @@
 //! The page of examples: twelve as pictures, and a search for the rest. Each example also has a page of its own.
 
 use minijinja::{Value, context};
+use quorate_figures::catalog::{FEATURED, FEATURED_FAILURE, line_about};
 use quorate_figures::text::anchor;
 use quorate_model::scenario::{Example, Topic, preset};
 
@@ -8,26 +9,9 @@ use crate::drawn::DrawnPage;
 use crate::frame::Templates;
 use crate::{File, Outcome, Page, failures, thumbnail};
 
-/// The examples with a tile. Each has another kind of picture.
-const FEATURED: [&str; 11] = [
-    "booking",
-    "one-crash",
-    "quarter",
-    "five",
-    "rack-loss",
-    "celebrity",
-    "raft",
-    "reshard",
-    "pbs-disk",
-    "cassandra-256",
-    "blocked",
-];
-/// The last tile leads to the famous failures.
-const FEATURED_FAILURE: &str = "github-2018";
-
 pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
     let row = |example: &'static Example| {
-        context! { id => example.id, title => example.title, about => first_sentence(example.about) }
+        context! { id => example.id, title => example.title, about => line_about(example) }
     };
     let topics = Topic::ALL.iter().map(|topic| {
         let examples: Vec<Value> = topic.presets().iter().map(row).collect();
@@ -49,10 +33,6 @@ pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
         html: templates
             .fill("examples.html", context! { tiles, topics => topics.collect::<Vec<_>>(), count })?,
     })
-}
-
-fn first_sentence(text: &str) -> &str {
-    text.split_inclusive(". ").next().unwrap_or(text).trim_end()
 }
 
 pub(crate) fn thumbnails() -> impl Iterator<Item = Outcome<File>> {

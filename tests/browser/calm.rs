@@ -32,7 +32,7 @@ const PLACES: [(&str, &[&str], &[&str]); 15] = [
             "[name=reset]",
         ],
     ),
-    (STAGE, &["examples"], &["input[name=search]", "[name=start]", "[name=system]", "#found li"]),
+    (STAGE, &["examples"], &["input[name=search]", "[name=start]", "[name=system]", "[name=example]"]),
     (
         STAGE,
         &["edit"],

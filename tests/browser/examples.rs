@@ -1,8 +1,6 @@
-//! The list of examples: search, topics and preview.
+//! The playground's dialog of examples: its pictures and its search.
 
-use quorate_model::scenario::{Topic, preset};
-use quorate_tests::webdriver::{Outcome, Theme};
-use serde_json::json;
+use quorate_tests::webdriver::{Outcome, Page, Theme};
 
 use crate::reader::Reader;
 
@@ -28,7 +26,7 @@ fn an_example_can_be_found_and_opened_with_the_keyboard_alone() -> Outcome {
     reader.keys("e")?;
     reader.wait("the dialog", "document.querySelector('dialog[open]')")?;
     assert_eq!(reader.focus()?, "search");
-    assert_eq!(chosen(&reader)?.as_deref(), Some("example-quarter"));
+    assert_eq!(chosen(&reader)?, None);
     reader.keys("lost write")?;
     let ids = found(&reader)?;
     assert!(ids.iter().any(|id| id == "crash-modes") && !ids.iter().any(|id| id == "quarter"), "{ids:?}");
@@ -36,7 +34,6 @@ fn an_example_can_be_found_and_opened_with_the_keyboard_alone() -> Outcome {
     reader.keys("{ArrowDown}{ArrowDown}{ArrowUp}")?;
     assert_eq!(chosen(&reader)?, Some(format!("example-{}", ids[1])));
     assert_eq!(reader.focus()?, "search", "the cursor stays");
-    reader.wait("the preview", "document.querySelector('.peek svg')")?;
     reader.check_access()?;
     reader.keys("{Enter}")?;
     reader.shows_example(&ids[1])?;
@@ -45,36 +42,48 @@ fn an_example_can_be_found_and_opened_with_the_keyboard_alone() -> Outcome {
 }
 
 #[test]
-fn arrow_keys_change_the_topic_until_something_is_typed() -> Outcome {
+fn the_dialog_shows_the_pictures_of_the_page_of_examples() -> Outcome {
+    let pictures = |list: &str| {
+        format!(
+            "const images = [...document.querySelectorAll('{list} img')];\
+             await Promise.all(images.map(image => {{ image.loading = 'eager'; return image.decode() }}));\
+             return images.map(image => new URL(image.src).pathname)"
+        )
+    };
+    let on_page = Page::at("examples/")?.js_async(&pictures(".tiles"))?;
     let reader = Reader::open("v=1&s=quarter")?;
     reader.press("examples")?;
-    reader.keys("{ArrowRight}{ArrowRight}")?;
-    reader.settle()?;
-    let racks = Topic::Racks.presets().iter();
-    assert_eq!(reader.js(LISTED)?, json!(racks.map(|preset| preset.id).collect::<Vec<_>>()));
-    reader.keys("xyzzy")?;
+    assert_eq!(reader.js_async(&pictures(".featured"))?, on_page);
+    reader.find(".featured > a")?.click()?;
+    reader.wait("all examples", "document.querySelector('.by-topic[open]')")
+}
+
+#[test]
+fn a_search_that_finds_nothing_says_so_and_keeps_the_pictures() -> Outcome {
+    let reader = Reader::open("v=1&s=quarter")?;
+    reader.press("examples")?;
+    reader.keys("xyzzy{ArrowDown}{Enter}")?;
     reader.says(".results [role=status]", "No example matches “xyzzy”.")?;
+    reader.find(".featured")?;
     reader.check_access()?;
-    reader.press("widen")?;
-    assert_eq!(found(&reader)?, preset::all().map(|preset| preset.id).collect::<Vec<_>>());
-    assert_eq!(reader.focus()?, "search");
     reader.keys("{Escape}")?;
-    reader.wait("the list to close", "!document.querySelector('.browse')")?;
+    reader.wait("the dialog to close", "!document.querySelector('.browse')")?;
     assert_eq!(reader.focus()?, "examples");
+    reader.shows_example("quarter")?;
     reader.check()
 }
 
 #[test]
-fn on_phones_a_press_opens_the_example() -> Outcome {
+fn on_phones_a_press_on_a_picture_opens_its_example() -> Outcome {
     let reader = Reader::open("v=1&s=quarter")?;
     reader.prefers(Theme::Dark, true)?;
-    for (width, id) in [(320, "crash-modes"), (390, "five")] {
+    for (width, id) in [(320, "one-crash"), (390, "five")] {
         reader.width(width)?;
         reader.press("examples")?;
         reader.settle()?;
         reader.check()?;
         reader.check_access()?;
-        reader.find(&format!("#example-{id}"))?.click()?;
+        reader.find(&format!("[name=example][value={id}]"))?.click()?;
         reader.shows_example(id)?;
     }
     reader.check()

@@ -194,13 +194,14 @@ impl Reader {
         self.reveal(&format!("select[name={list}] option[value={id}]"))?.click()
     }
 
-    /// Opens an example from the list.
+    /// Searches the dialog of examples for an example's title, and opens it.
     pub(crate) fn open_example(&self, id: &str) -> Outcome {
+        let example = preset::all().find(|example| example.id == id).expect("an example");
         self.press("examples")?;
+        self.keys(example.title)?;
+        self.wait("the search", "document.querySelector('.results:not([aria-busy]) #found')")?;
         self.find(&format!("#example-{id}"))?.click()?;
-        // Narrow windows have no preview, and open the example at once.
-        self.settle()?;
-        self.js("document.querySelector('[name=open-example]')?.click()").map(drop)
+        self.settle().map(drop)
     }
 
     /// Finds an element. If it isn't on the page, looks through the tabs of the drawer.

@@ -1,5 +1,6 @@
 //! The list of all views, and functions to look them up. No other module knows about every view.
 
+mod featured;
 mod kinds;
 #[cfg(test)]
 mod legible;
@@ -9,6 +10,7 @@ mod starts;
 mod tests;
 mod views;
 
+pub use featured::{FEATURED, FEATURED_FAILURE, line_about};
 pub use kinds::Kind;
 pub(crate) use render::keys;
 pub use render::{Drawing, Picture, render};

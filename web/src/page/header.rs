@@ -44,7 +44,6 @@ pub(super) struct HeaderProps {
 
 #[component]
 pub(super) fn Header(HeaderProps { state, dispatch, title, tab, on_tab, children }: &HeaderProps) -> Html {
-    let draw = Callback::from(|(scenario, width)| Box::pin(bundles::picture(scenario, width)) as _);
     let content = {
         let (state, dispatch, on_tab) = (state.clone(), dispatch.clone(), on_tab.clone());
         Callback::from(move |close| menu(&state, &dispatch, &on_tab, &close))
@@ -63,7 +62,7 @@ pub(super) fn Header(HeaderProps { state, dispatch, title, tab, on_tab, children
             if is_challenge {
                 <a class="button labelled" href="../challenges/">{ icon(FLAG, "none") }<span>{ "All challenges" }</span></a>
             } else {
-                { examples_button(state.scenario().preset(), dispatch, draw) }
+                { examples_button(dispatch) }
             }
             { children.clone() }
             <div class="acts">

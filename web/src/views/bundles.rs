@@ -17,9 +17,7 @@ use crate::{
 use quorate_figures::{
     Shared,
     catalog::{self, Download},
-    downloaded, explain, for_each_view,
-    picture::Element,
-    ring,
+    downloaded, explain, for_each_view, ring,
     timeline::{self, Presenter, Presenters, SequenceView},
     view::{Results, View},
 };
@@ -285,12 +283,4 @@ pub(crate) fn shown(scenario: &Scenario) -> Vec<&'static View> {
 pub(crate) fn shared_results(run: Shared<Run>) -> Results {
     let played = shown(run.scenario()).into_iter().filter(|view| view.has_player);
     played.fold(Results::new(run), |results, view| (view.add_results)(results))
-}
-
-/// The picture of the first view that a scenario shows. `None` if it could not be loaded.
-pub(crate) async fn picture(scenario: Scenario, width: f64) -> Option<Element> {
-    let pane = catalog::shown_entries(&scenario).next()?.pane;
-    let engines = load_with_picture(needed_for(pane, &scenario), false).await.ok()?;
-    let (run, view) = (Run::with(engines, scenario), find(pane)?);
-    (view.picture)(&Results::for_views(Shared::new(run), [view]), width)
 }

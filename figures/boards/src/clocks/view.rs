@@ -22,7 +22,6 @@ pub static ENTRY: Entry = Entry {
     example: "v=1&s=commit-wait",
     about: "Timestamps from clocks that disagree",
     has_player: true,
-    is_tall: true,
     check: |_| Ok(()),
 };
 

@@ -29,7 +29,6 @@ pub static ENTRY: Entry = Entry {
     example: "v=1&s=payment",
     about: "A payment that stops halfway",
     has_player: true,
-    is_tall: false,
     check,
 };
 

@@ -21,7 +21,6 @@ pub static ENTRY: Entry = Entry {
     example: "v=1&s=many-groups",
     about: "A Raft group for every range",
     has_player: true,
-    is_tall: false,
     check,
 };
 

@@ -28,7 +28,6 @@ pub static ENTRY: Entry = Entry {
     example: "v=1&s=hot-spots",
     about: "Why one node burns, and what cools it",
     has_player: true,
-    is_tall: false,
     check,
 };
 

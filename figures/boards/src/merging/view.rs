@@ -18,7 +18,6 @@ pub static ENTRY: Entry = Entry {
     example: "v=1&s=offline",
     about: "How CRDTs join two offline copies",
     has_player: true,
-    is_tall: true,
     check: |_| Ok(()),
 };
 

@@ -22,7 +22,6 @@ pub static ENTRY: Entry = Entry {
     example: "v=1&s=reshard",
     about: "Resharding while people write",
     has_player: true,
-    is_tall: false,
     check,
 };
 

@@ -17,7 +17,6 @@ pub static ENTRY: Entry = Entry {
     example: "v=1&s=scatter",
     about: "Searches, indexes and routing",
     has_player: true,
-    is_tall: false,
     check: |_| Ok(()),
 };
 

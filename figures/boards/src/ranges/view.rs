@@ -20,7 +20,6 @@ pub static ENTRY: Entry = Entry {
     example: "v=1&s=pre-split",
     about: "Ranges of keys that split and move",
     has_player: true,
-    is_tall: false,
     check,
 };
 

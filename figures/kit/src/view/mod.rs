@@ -38,8 +38,6 @@ pub struct Entry {
     pub about: &'static str,
     /// True if the figure has a player, so that a link can open it at a specific time.
     pub has_player: bool,
-    /// True if previews should show only the top of the figure, because the whole figure would be too small to read.
-    pub is_tall: bool,
     /// Checks that this view can show a run. The error says why it can't, and what to change.
     pub check: fn(&Run) -> Result<(), Obstacle>,
 }

@@ -24,7 +24,6 @@ pub static ENTRY: Entry = Entry {
     example: "v=1&s=five",
     about: "Does every read see the latest acknowledged write?",
     has_player: false,
-    is_tall: false,
     check: |run| check_counts(run.scenario()),
 };
 

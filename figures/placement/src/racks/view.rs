@@ -27,7 +27,6 @@ pub static ENTRY: Entry = Entry {
     example: "v=1&s=cassandra-racks&nodes=12&vnodes=2&down=r2&down0=none&show=racks",
     about: "What survives a power cut",
     has_player: false,
-    is_tall: true,
     check: |run| {
         // Keys on a ring need no racks, so nothing else would be left to draw.
         let (scenario, is_empty) = (run.scenario(), run.ring().ring_nodes().is_empty());

@@ -25,7 +25,6 @@ pub static ENTRY: Entry = Entry {
     example: "v=1&s=quarter",
     about: "Who owns which keys",
     has_player: false,
-    is_tall: false,
     check: |run| match run.scenario().now().scheme() {
         SchemeKind::Ring | SchemeKind::Mod => Ok(()),
         _ => Err(Obstacle { reason: "This cluster does not use a hash ring.".into(), fix: None }),

@@ -21,7 +21,6 @@ pub static ENTRY: Entry = Entry {
     example: "v=1&s=pbs-disk",
     about: "How soon everyone sees a write",
     has_player: false,
-    is_tall: false,
     check,
 };
 

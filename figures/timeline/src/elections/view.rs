@@ -19,7 +19,6 @@ pub static ENTRY: Entry = Entry {
     example: "v=1&s=raft",
     about: "How a majority picks a leader, with Raft, Paxos or Zab",
     has_player: true,
-    is_tall: true,
     check,
 };
 

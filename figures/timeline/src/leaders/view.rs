@@ -19,7 +19,6 @@ pub static ENTRY: Entry = Entry {
     example: "v=1&s=two-leaders",
     about: "Two people edit the same thing. Who wins?",
     has_player: true,
-    is_tall: true,
     check,
 };
 

@@ -24,7 +24,6 @@ pub static ENTRY: Entry = Entry {
     example: "v=1&s=crash-modes",
     about: "Who told whom what, and when",
     has_player: true,
-    is_tall: true,
     check,
 };
 

@@ -1,62 +1,24 @@
-use quorate_model::scenario::{Example, Topic};
-use std::iter::once;
+use super::found::Found;
+use quorate_model::scenario::Example;
 
-/// The reader's search text, selected topic and selected example.
-#[derive(Clone, Debug, PartialEq)]
+/// What the reader has typed, and which of its results they have selected.
+#[derive(Clone, Default)]
 pub(super) struct Choice {
     pub(super) typed: String,
-    /// The selected topic, or `None` for all topics.
-    pub(super) topic: Option<Topic>,
-    /// The selected example, or `None` for the first one in the list.
-    pub(super) preset: Option<&'static Example>,
-}
-
-/// The topics in the order in which the page shows them.
-pub(super) fn topics() -> impl Iterator<Item = Option<Topic>> {
-    once(None).chain(Topic::ALL.iter().copied().map(Some))
+    at: usize,
 }
 
 impl Choice {
-    pub(super) fn new(current: &'static Example) -> Self {
-        Choice { typed: String::new(), topic: None, preset: Some(current) }
+    pub(super) fn new(typed: String) -> Self {
+        Choice { typed, at: 0 }
     }
 
-    pub(super) fn in_topic(&self, topic: Option<Topic>) -> Self {
-        Choice { typed: self.typed.clone(), topic, preset: None }
+    pub(super) fn example(&self, found: &Found) -> Option<&'static Example> {
+        found.presets.get(self.at).copied()
     }
 
-    pub(super) fn with(&self, preset: &'static Example) -> Self {
-        Choice { preset: Some(preset), ..self.clone() }
-    }
-
-    /// Filters the search results by the chosen topic.
-    pub(super) fn listed(&self, found: &[&'static Example]) -> Vec<&'static Example> {
-        let is_in = |preset: &&Example| self.topic.is_none_or(|topic| preset.topic() == topic);
-        found.iter().copied().filter(is_in).collect()
-    }
-
-    pub(super) fn chosen(&self, listed: &[&'static Example]) -> Option<&'static Example> {
-        self.preset.filter(|preset| listed.contains(preset)).or_else(|| listed.first().copied())
-    }
-
-    /// The selection after a key press. Up and down change the example. Left and right change the topic, unless the search field
-    /// needs those keys.
-    pub(super) fn after_key(&self, key: &str, listed: &[&'static Example]) -> Option<Self> {
-        let step = |by: isize| {
-            let at = listed.iter().position(|preset| Some(*preset) == self.chosen(listed))?;
-            listed.get(at.checked_add_signed(by)?).map(|preset| self.with(preset))
-        };
-        let turn = |by: isize| {
-            let topics: Vec<_> = topics().collect();
-            let at = topics.iter().position(|topic| *topic == self.topic)?;
-            topics.get(at.checked_add_signed(by)?).map(|topic| self.in_topic(*topic))
-        };
-        match key {
-            "ArrowUp" => step(-1).or_else(|| Some(self.clone())),
-            "ArrowDown" => step(1).or_else(|| Some(self.clone())),
-            "ArrowLeft" if self.typed.is_empty() => turn(-1),
-            "ArrowRight" if self.typed.is_empty() => turn(1),
-            _ => None,
-        }
+    /// Moves the selection down, or up if `rows` is negative. It stops at the ends of the list.
+    pub(super) fn step(&mut self, rows: isize, found: &Found) {
+        self.at = self.at.saturating_add_signed(rows).min(found.presets.len().saturating_sub(1));
     }
 }

@@ -6,8 +6,9 @@ use quorate_model::scenario::{Example, preset};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(super) enum Fit {
+    #[default]
     Good,
     /// The examples only share some words with the question.
     Weak,
@@ -15,7 +16,7 @@ pub(super) enum Fit {
 }
 
 /// The examples for a search text, the best first.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(super) struct Found {
     pub(super) typed: String,
     pub(super) presets: Vec<&'static Example>,
@@ -25,18 +26,9 @@ pub(super) struct Found {
 }
 
 impl Found {
-    pub(super) fn all(typed: &str) -> Self {
-        Found {
-            typed: typed.into(),
-            presets: preset::all().collect(),
-            fit: Fit::Good,
-            matches: String::new(),
-        }
-    }
-
     pub(super) async fn of(typed: &str) -> Self {
         if !typed.contains(char::is_alphanumeric) {
-            return Found::all(typed);
+            return Found { typed: typed.into(), ..Found::default() };
         }
         let answer = ask(typed).await.unwrap_or_default();
         let mut lines = answer.split('\n');
