@@ -260,6 +260,10 @@ test("examples are found by synonyms, systems, other forms of a word, and despit
   assert.ok(!finder.examples("shard pizza").fits);
 });
 
+test("the first example for a lost write loses one", () => {
+  assert.ok(["one-crash", "booking"].includes(examples("lost write")[0]), examples("lost write")[0]);
+});
+
 test("examples with the word in their title come before related ones", () => {
   assert.deepEqual([examples("lag")[0], examples("replication lag")[0]], ["lag-alert", "lag-alert"]);
   assert.deepEqual(examples("kafka").slice(0, 3).sort(), ["kafka-racks", "kafka-throttle", "more-partitions"]);
