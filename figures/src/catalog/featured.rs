@@ -1,4 +1,4 @@
-//! What the page of examples and the playground's dialog both show.
+//! The featured examples. The page of examples and the playground's dialog share this list.
 
 use quorate_model::scenario::Example;
 

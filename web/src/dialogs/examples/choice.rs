@@ -1,7 +1,7 @@
 use super::found::Found;
 use quorate_model::scenario::Example;
 
-/// What the reader has typed, and which of its results they have selected.
+/// The reader's search text, and the position of the selected result.
 #[derive(Clone, Default)]
 pub(super) struct Choice {
     pub(super) typed: String,
