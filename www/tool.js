@@ -1,6 +1,5 @@
 // Makes a tool's page interactive. The tool runs in a worker: this script sends it the reader's input and renders its replies. See
 // figures/kit/src/tool/mod.rs for the attributes that this script relies on.
-import { decode } from "./decode.js";
 import { patch } from "./patch.js";
 
 const tool = document.getElementById("tool");
@@ -61,6 +60,7 @@ function fail() {
 function show(answer) {
   const isLatest = answer.answered === sent;
   if (isLatest && !answer.isBusy) tool.ariaBusy = null;
+  if (answer.notice) tell(answer.notice, 10_000);
   if (!answer.elements) return;
   failure.hidden = isReady = true;
   // Ignore replies to older messages, which would undo the reader's more recent input.
@@ -127,10 +127,10 @@ async function copy(text, success) {
 }
 
 let noticeTimer;
-function tell(text) {
+function tell(text, ms = 4000) {
   notice.textContent = text;
   clearTimeout(noticeTimer);
-  noticeTimer = setTimeout(() => notice.replaceChildren(), 4000);
+  noticeTimer = setTimeout(() => notice.replaceChildren(), ms);
 }
 
 function use(control, value, isNewStep = true) {
@@ -138,11 +138,10 @@ function use(control, value, isNewStep = true) {
   send({ control: control.dataset.control, value, isNewStep });
 }
 
-async function useFile(control, file) {
+function useFile(control, file) {
   if (file.size > MAX_FILE_MB * 1e6) return tell(`This file is too large. The limit is ${MAX_FILE_MB} MB.`);
-  const { text, refusal } = await file.arrayBuffer().then((it) => decode(new Uint8Array(it)), () => ({ refusal: "This file could not be read." }));
-  if (refusal) tell(refusal);
-  else use(control, text);
+  if (control === unsent) unsent = null;
+  send({ control: control.dataset.control, file, isNewStep: true });
 }
 
 // Controls
@@ -185,6 +184,7 @@ for (const name of ["pointerover", "focusin"]) {
 }
 
 // Pasted and dropped text must never leave this tab, so we only accept it once the page has made its last network request.
+// The one exception is the decoder, which the first file loads before it is read.
 
 const pasteBox = () => tool.querySelector("[data-paste]");
 // Load the search now. Otherwise site.js would fetch it later, possibly after a paste.

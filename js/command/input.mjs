@@ -11,16 +11,30 @@ import { ADDRESS, scenariosOf } from "./scenarios.mjs";
 /** @typedef {import("./scenarios.mjs").Remark} Remark */
 /** @typedef {import("./scenarios.mjs").Scenario} Scenario */
 
+/**
+ * The text of a file, and a warning if its encoding was guessed.
+ * @param {Uint8Array} bytes
+ * @param {string} name
+ * @returns {Promise<[text: string, warning?: string]>}
+ */
+async function decode(bytes, name) {
+  const decoder = await import(pathToFileURL(join(SITE, "programs/decode.js")).href);
+  decoder.initSync({ module: await readFile(join(SITE, "programs/decode_bg.wasm")) });
+  try {
+    return decoder.decode(bytes, false);
+  } catch (refusal) {
+    throw typeof refusal === "string" ? new Refusal(`${name}: ${refusal}`) : refusal;
+  }
+}
+
 /** @param {string} file */
 export async function read(file) {
   const name = file === "-" ? "Standard input" : file;
   const bytes = await (file === "-" ? buffer(process.stdin) : readFile(file)).catch((error) => {
     throw new Refusal(error.code === "ENOENT" ? `There is no file ${file}.` : `Can't read ${name}: ${reasonOf(error)}.`);
   });
-  /** @type {typeof import("../../www/decode.js")} */
-  const { decode } = await import(pathToFileURL(join(SITE, "decode.js")).href);
-  const { text, refusal } = decode(bytes);
-  if (text === undefined) throw new Refusal(refusal);
+  const [text, warning] = await decode(bytes, name);
+  if (warning) console.error(`${name}: warning: ${warning}`);
   if (!text.trim()) throw new Refusal(`${name} is empty.`);
   return text;
 }

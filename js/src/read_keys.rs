@@ -3,6 +3,7 @@
 use crate::call::{Answer, call_for_rows};
 use crate::error::{ApiError, ErrorCode};
 use crate::value::Value;
+use quorate_decode::MarkedDecoder;
 use quorate_model::workload::{BadLine, KeyFileReader};
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
@@ -48,7 +49,8 @@ pub struct KeyProblem {
     text: String,
 }
 
-/// Reads one key per line, the first column of a table, or a listing of redis-cli, cqlsh or psql. The file may be in UTF-8 or UTF-16.
+/// Reads one key per line, the first column of a table, or a listing of redis-cli, cqlsh or psql. The file may be in UTF-8, or in
+/// UTF-16 with its byte order mark.
 ///
 /// ```js
 /// readKeys("alice;12\nbob;7").keys // → ["alice", "bob"]
@@ -57,7 +59,11 @@ pub struct KeyProblem {
 pub fn read_keys(bytes: Ts<KeyFile>) -> Answer<FileKeys> {
     call_for_rows(bytes, |file| {
         let mut reader = KeyFileReader::new(None);
-        file.0.chunks(1 << 16).for_each(|chunk| reader.push(chunk));
+        let mut decoder = MarkedDecoder::default();
+        for chunk in file.0.chunks(1 << 16) {
+            reader.push(&decoder.decode(chunk, false));
+        }
+        reader.push(&decoder.decode(&[], true));
         let found = reader.finish();
         let keys =
             (0..found.len()).filter_map(|at| found.key(at)).map(|key| String::from_utf8_lossy(key).into());

@@ -23,6 +23,7 @@ mod embedding_guide;
 mod everywhere;
 mod example_pages;
 mod examples;
+mod files;
 mod frame;
 mod harness;
 mod history;

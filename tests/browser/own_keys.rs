@@ -64,6 +64,18 @@ fn typed_keys_appear_in_the_address_as_count_and_digest() -> Outcome {
 }
 
 #[test]
+fn a_file_in_utf16_has_the_keys_of_its_twin_in_utf8() -> Outcome {
+    let reader = Reader::open("v=1&s=quarter")?;
+    reader.press("keys")?;
+    let bytes: Vec<u8> = "\u{feff}ann\r\nzoë\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
+    choose(&reader, "marked.txt", &bytes)?;
+    reader.says(".own", "2 keys are used: ann, zoë")?;
+    let keys = named(Format::Lines, "ann\nzoë\n".as_bytes());
+    assert_eq!(reader.address()?, format!("v=1&s=quarter&file=2.{:016x}", keys.digest));
+    reader.check()
+}
+
+#[test]
 fn a_link_with_missing_keys_asks_for_the_file() -> Outcome {
     let keys = named(Format::Lines, b"a\nb\nc\n");
     let address = format!("v=1&s=quarter&file={}.{:016x}", keys.count, keys.digest);

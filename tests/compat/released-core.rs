@@ -9840,7 +9840,6 @@ fn of_util__gcd() {
 }
 
 fn of_util__intake() {
-    { use quorate_core::util::intake::Decoder; }
     { use quorate_core::util::intake::Wrap; }
     { use quorate_core::util::intake::binary_kind; }
     { use quorate_core::util::intake::declared_separator; }
@@ -9851,12 +9850,6 @@ fn of_util__intake() {
     { use quorate_core::util::intake::plain; }
     { use quorate_core::util::intake::unwrapped; }
     { use quorate_core::util::intake::with_line_feeds; }
-}
-
-fn of_util__intake__Decoder() {
-    let _: fn(&[u8]) -> util::intake::Decoder = util::intake::Decoder::for_start;
-    let _: fn(&mut util::intake::Decoder, &[u8]) -> Vec<u8> = util::intake::Decoder::decode;
-    { trait Is: Send + Sync + std::fmt::Debug {} impl Is for util::intake::Decoder {} }
 }
 
 fn of_util__intake__Wrap() {

@@ -11,13 +11,14 @@ const BROWSER: [&str; 7] =
     ["wasm-bindgen", "js-sys", "web-sys", "yew", "gloo-events", "gloo-timers", "getrandom"];
 
 /// Each crate's folder, and our crates that it uses, without their prefix `quorate-`. None of these may know a browser.
-const LAYERS: [(&str, &str); 29] = [
+const LAYERS: [(&str, &str); 30] = [
     ("core/placement", ""),
     ("core/history", "placement"),
     ("core/protocols", "placement history"),
     ("core/scenario", "placement history protocols"),
     ("core/capacity", "placement protocols scenario"),
     ("core/model", "placement history protocols scenario capacity"),
+    ("core/decode", "placement"),
     ("core/keys", "placement"),
     ("core/recorded", "placement history"),
     ("core/cluster", "placement model"),

@@ -330,7 +330,7 @@ test("cluster answers yes, no or can't tell with its exit code", () => {
   assert.deepEqual(["100.0%", "66.7%", "?"].map((share) => exit(status(share), "--off", "rack2")), [0, 1, 3]);
   assert.equal(exit(status("100.0%"), "--off", "rack1,rack2"), 1);
   assert.equal(exit(status("100.0%"), "--off", "rack1", "--off", "10.0.0.2", "--level", "one"), 0);
-  assert.equal(exit(Buffer.from(status("100.0%"), "utf16le").swap16()), 0);
+  assert.equal(exit(Buffer.from(`\ufeff${status("100.0%")}`, "utf16le").swap16()), 0);
   const topic = "Topic: t PartitionCount: 1\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\n";
   assert.deepEqual(["2", "3"].map((count) => exit(topic, "--min-in-sync", count)), [0, 1]);
   writeFileSync(join(cwd, "racks.txt"), "1 a\n2 b\n");

@@ -1,13 +1,14 @@
 //! The crates behind `quorate-core`. A Cargo profile applies to one package, so an option for all of core must name each of them.
 
 /// Each is `quorate-<name>` in `core/<name>`, and depends only on earlier ones.
-pub const NAMES: [&str; 15] = [
+pub const NAMES: [&str; 16] = [
     "placement",
     "history",
     "protocols",
     "scenario",
     "capacity",
     "model",
+    "decode",
     "keys",
     "recorded",
     "cluster",

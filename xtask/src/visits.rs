@@ -72,6 +72,7 @@ pub const VISITS: &[Visit] = &[
     page("ring page", &[&["playground", "ring"]], 6.0, 570),
     page("ring page with its drawer", &[&["playground", "ring", "drawer"]], 1.0, 750),
     page("ring page with dialogs", &[PAGE, &["ring", "drawer", "dialogs"]], 0.5, 1_700),
+    page("ring page with a file of keys", &[PAGE, &["ring", "drawer", "dialogs", "key_file"]], 0.1, 1_850),
     page("timeline link", &[TIMELINE], 16.0, 1_490),
     page("timeline page without the stage", &[PAGE, &["timeline", "diagrams"]], 3.0, 1_480),
     page("Raft link", &[PAGE, &["consensus", "stage"]], 6.0, 1_755),

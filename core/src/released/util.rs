@@ -9,8 +9,8 @@ pub use quorate_placement::util::{
 /// Cleans text that people paste or open.
 pub mod intake {
     pub use quorate_placement::util::intake::{
-        Decoder, Wrap, binary_kind, declared_separator, is_fence, is_omission, is_rule, is_total, plain,
-        unwrapped, with_line_feeds,
+        Wrap, binary_kind, declared_separator, is_fence, is_omission, is_rule, is_total, plain, unwrapped,
+        with_line_feeds,
     };
 }
 

@@ -5,7 +5,7 @@ use super::{
     key_layout::{Content, Layout, Shape},
 };
 use crate::util::{
-    intake::{Decoder, binary_kind, with_line_feeds},
+    intake::{binary_kind, with_line_feeds},
     limit,
 };
 use alloc::{string::String, vec::Vec};
@@ -15,7 +15,7 @@ const SAMPLE_BYTES: usize = 16_384;
 /// The rest of a longer line is passed on unseen.
 const LINE_BYTES: usize = 2 * limit::KEY_BYTES;
 
-/// Like [`KeyReader`], but also reads UTF-16, other line ends and separators, and the listings of redis-cli, cqlsh and psql.
+/// Like [`KeyReader`], but also reads other line ends and separators, and the listings of redis-cli, cqlsh and psql.
 pub struct KeyFileReader {
     format: Option<Format>,
     sample: Vec<u8>,
@@ -59,8 +59,7 @@ impl KeyFileReader {
 }
 
 struct Lines {
-    /// `None` if the file isn't text.
-    decoder: Option<Decoder>,
+    is_text: bool,
     layout: Layout,
     keys: KeyReader,
     line: Vec<u8>,
@@ -73,8 +72,7 @@ struct Lines {
 
 impl Lines {
     fn new(start: &[u8], format: Option<Format>) -> Self {
-        let sample = Decoder::for_start(start).decode(&start[..start.len().min(SAMPLE_BYTES)]);
-        let sample = String::from_utf8_lossy(&sample);
+        let sample = String::from_utf8_lossy(&start[..start.len().min(SAMPLE_BYTES)]);
         let layout = Layout::of(&with_line_feeds(sample.trim_start_matches('\u{feff}')), format);
         let mut keys = match layout.shape {
             Shape::Table { separator } => KeyReader::with_separator(separator),
@@ -82,7 +80,7 @@ impl Lines {
         };
         let binary = binary_kind(start).inspect(|kind| keys.report(1, LineFault::Binary(kind), b""));
         let mut lines = Lines {
-            decoder: binary.is_none().then(|| Decoder::for_start(start)),
+            is_text: binary.is_none(),
             layout,
             keys,
             line: Vec::new(),
@@ -96,7 +94,10 @@ impl Lines {
     }
 
     fn push(&mut self, chunk: &[u8]) {
-        for byte in self.decoder.as_mut().map(|decoder| decoder.decode(chunk)).unwrap_or_default() {
+        if !self.is_text {
+            return;
+        }
+        for &byte in chunk {
             let follows_return = core::mem::replace(&mut self.follows_return, byte == b'\r');
             match byte {
                 b'\n' if follows_return => {}
@@ -166,13 +167,7 @@ mod tests {
     #[test]
     fn every_form_of_a_file_gives_the_same_keys() {
         for text in FILES {
-            let marked =
-                || "\u{feff}".encode_utf16().chain(text.trim_start_matches('\u{feff}').encode_utf16());
-            let little: Vec<u8> = marked().flat_map(u16::to_le_bytes).collect();
-            let big: Vec<u8> = marked().flat_map(u16::to_be_bytes).collect();
-            for bytes in [text.as_bytes(), &little, &little[2..], &big] {
-                assert_eq!(read(bytes, 3), (["ann".into(), "zoë".into()].into(), Vec::new()), "{text}");
-            }
+            assert_eq!(read(text.as_bytes(), 3), (["ann".into(), "zoë".into()].into(), Vec::new()), "{text}");
         }
     }
 
@@ -197,9 +192,8 @@ mod tests {
 
     #[test]
     fn chunks_may_end_inside_a_character() {
-        let bytes: Vec<u8> =
-            "\u{feff}😀\r\n".repeat(5_000).encode_utf16().flat_map(u16::to_le_bytes).collect();
-        assert_eq!(read(&bytes, 7), (alloc::vec!["😀".into(); 5_000], Vec::new()));
+        let text = "\u{feff}😀\r\n".repeat(5_000);
+        assert_eq!(read(text.as_bytes(), 7), (alloc::vec!["😀".into(); 5_000], Vec::new()));
     }
 
     #[test]

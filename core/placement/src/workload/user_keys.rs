@@ -31,7 +31,7 @@ pub enum LineFault {
     Total,
     /// Something that a database's shell said.
     Message,
-    /// The file isn't text at all. Says what it is.
+    /// The file isn't text at all. Says what it is, and what to do about it.
     Binary(&'static str),
 }
 
@@ -45,7 +45,7 @@ impl fmt::Display for LineFault {
             LineFault::Heading => "looks like a title or a header",
             LineFault::Message => "is a message, not a key",
             LineFault::Total => "looks like a total",
-            LineFault::Binary(kind) => return write!(f, "is not text: the file is {kind}. Save it as CSV"),
+            LineFault::Binary(kind) => return write!(f, "is not text: the file is {kind}"),
         })
     }
 }

@@ -7,11 +7,13 @@ use crate::{
         form_elements::{button, choice, refusal},
         forward,
     },
+    parts::{NOT_LOADED, NotLoaded, part},
     state::{Action, State},
 };
+use quorate_decode::MarkedDecoder;
 use quorate_figures::{Shared, text};
 use quorate_model::workload::{Format, KeyFileReader, UserKeys};
-use std::{cell::Cell, rc::Rc};
+use std::{borrow::Cow, cell::Cell, rc::Rc};
 use wasm_bindgen::JsCast;
 use web_sys::{Blob, ClipboardEvent, FileList, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::{platform::spawn_local, prelude::*};
@@ -179,6 +181,18 @@ fn format_of(name: &str, chosen: Format) -> Format {
     }
 }
 
+type Decode = for<'a> fn(&mut MarkedDecoder, &'a [u8], bool) -> Cow<'a, [u8]>;
+
+part!(load_decoder in key_file: Decode = MarkedDecoder::decode);
+
+/// Pasted keys are UTF-8 already, so only a real file has to wait for the decoder.
+async fn decoder_for(file: &Blob) -> Result<Decode, String> {
+    if !file.is_instance_of::<web_sys::File>() {
+        return Ok(|_decoder, chunk, _is_last| Cow::Borrowed(chunk));
+    }
+    load_decoder().await.copied().map_err(|NotLoaded| NOT_LOADED.into())
+}
+
 /// Reads a file without blocking the page. `None` if the user cancelled.
 async fn read_file(
     file: &Blob,
@@ -186,11 +200,13 @@ async fn read_file(
     keep_reading: &Rc<Cell<bool>>,
     reading: &UseStateHandle<Reading>,
 ) -> Result<Option<UserKeys>, String> {
+    let decode = decoder_for(file).await?;
+    let mut decoder = MarkedDecoder::default();
     let mut reader = KeyFileReader::new(Some(format));
     let mut slice = Slice::start();
     let is_whole = browser::read_chunks(file, async |piece: &[u8], share: f64| {
         for part in piece.chunks(32_768) {
-            reader.push(part);
+            reader.push(&decode(&mut decoder, part, false));
             if slice.pause_if_due().await {
                 if !keep_reading.get() {
                     return false;
@@ -201,6 +217,7 @@ async fn read_file(
         keep_reading.get()
     })
     .await?;
+    reader.push(&decode(&mut decoder, &[], true));
     Ok(is_whole.then(|| reader.finish()))
 }
 

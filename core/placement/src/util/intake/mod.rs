@@ -3,12 +3,12 @@
 //!
 //! Every line keeps its number, so a message can point into the original.
 
-mod encoding;
+mod binary;
 mod prefix;
 mod table;
 mod wrapping;
 
-pub use encoding::{Decoder, binary_kind};
+pub use binary::{BINARY_SAMPLE_BYTES, binary_kind};
 pub use table::{declared_separator, is_rule, is_total};
 pub use wrapping::{Wrap, unwrapped};
 

@@ -1,0 +1,13 @@
+//! The one place where the bytes of a file become text: `chardetng` guesses the encoding, and `encoding_rs` decodes it.
+//!
+//! Their tables are large, so a page loads this crate only when somebody opens a file.
+
+#![no_std]
+
+extern crate alloc;
+
+mod marked;
+mod text;
+
+pub use marked::MarkedDecoder;
+pub use text::{Refusal, Text};
