@@ -103,7 +103,8 @@ document.addEventListener("keydown", (event) => {
 addEventListener("wheel", ({ target }) => { if (target.matches?.("[type=number]:focus")) target.blur(); }, { passive: true });
 // In lesson lists, finished lessons get a check mark and the first unfinished one is marked as next. A custom element sets its
 // text before it is painted, which avoids a layout shift.
-const finished = new Set(saved.get("lessons")?.split(" ").filter(Boolean));
+const finishedLessons = () => new Set(saved.get("lessons")?.split(" ").filter(Boolean));
+const finished = finishedLessons();
 let next;
 customElements.define("lesson-note", class extends HTMLElement {
   connectedCallback() {
@@ -117,7 +118,8 @@ document.addEventListener("DOMContentLoaded", () => {
   const end = document.querySelector("[data-finishes]");
   if (!end) return;
   new IntersectionObserver(([{ isIntersecting }]) => {
-    if (isIntersecting) saved.set("lessons", [...finished.add(end.dataset.finishes)].join(" "));
+    // Another tab may have finished a lesson since this page was opened.
+    if (isIntersecting) saved.set("lessons", [...finishedLessons().add(end.dataset.finishes)].join(" "));
   }).observe(end);
 });
 

@@ -111,6 +111,15 @@ fn a_lesson_is_finished_when_the_reader_reaches_its_end() -> Outcome {
 }
 
 #[test]
+fn a_finished_lesson_keeps_those_that_another_tab_has_finished() -> Outcome {
+    let page = Page::at("learn/single-server/")?;
+    page.js("localStorage.setItem('lessons', 'raft'); document.querySelector('.next').scrollIntoView()")?;
+    page.wait("the lesson to be finished", "localStorage.getItem('lessons') !== 'raft'")?;
+    assert_eq!(page.js("return localStorage.getItem('lessons')")?, "raft single-server");
+    Ok(())
+}
+
+#[test]
 fn the_search_in_the_playground_keeps_letters_typed_while_it_loads() -> Outcome {
     let page = Page::open("v=1&s=quarter")?;
     page.wait("the playground", "document.querySelector('.page')")?;
