@@ -1,5 +1,6 @@
 //! The share dialog. Its code snippets must work as pasted.
 
+use quorate_notation::notation::from_text;
 use quorate_tests::webdriver::{Outcome, Theme};
 use serde_json::json;
 
@@ -10,7 +11,8 @@ use crate::{
 };
 
 /// True once the preview has drawn its figure.
-const PREVIEW: &str = "document.querySelector('.preview quorate-sim')?.shadowRoot?.querySelector('svg')";
+pub(crate) const PREVIEW: &str =
+    "document.querySelector('.preview quorate-sim')?.shadowRoot?.querySelector('svg')";
 
 /// Presses a copy button and returns the copied text.
 pub(crate) fn copied(reader: &Reader, name: &str) -> Outcome<String> {
@@ -51,6 +53,41 @@ fn the_code_works_as_pasted_and_has_the_height_of_the_figure() -> Outcome {
     let frame = copied(&reader, "copy-code")?;
     assert!(frame.contains("<iframe src=") && frame.contains("max-width: 640px"), "{frame}");
     reader.check()
+}
+
+/// Opens the dialog, waits for all its parts, and closes it.
+fn opens_whole(reader: &Reader) -> Outcome {
+    reader.press("share")?;
+    reader.wait("the picture", "document.querySelector('.share .illustration, .lost')")?;
+    assert_eq!(reader.js("return document.querySelector('.lost')?.textContent ?? ''")?, "");
+    reader.wait("the preview", PREVIEW)?;
+    reader.keys("{Escape}")?;
+    reader.wait("the dialog to close", "!document.querySelector('.share')")
+}
+
+#[test]
+fn share_opens_on_every_tab_and_picture_of_a_run_with_setups_and_a_what_if() -> Outcome {
+    const TABS: &str = "document.querySelectorAll('.view .pages button')";
+    let own = "replication: leader\nnodes: Berlin, Madrid, Lisbon\nship interval: 50 ms\n\
+        at 5 ms Maria writes cart = 3\nat 20 ms Berlin crashes";
+    let own = Reader::open(&from_text(own).scenario.expect("a valid text").address())?;
+    own.wait_for(".next [name=what-if]")?.click()?;
+    let with_what_if = own.address()?;
+    assert!(with_what_if.contains("whatif="), "{with_what_if}");
+    for (address, setups) in [(with_what_if.as_str(), 2), ("v=1&s=crash-modes", 3)] {
+        for picture in ["stage", "story", "scale"] {
+            let reader = Reader::open(&format!("{address}&picture={picture}"))?;
+            opens_whole(&reader)?;
+            // Timing shows all setups at once.
+            for tab in 0..if picture == "scale" { 0 } else { setups } {
+                reader.wait("the tabs", &format!("{TABS}.length === {setups}"))?;
+                reader.js(&format!("{TABS}[{tab}].click()"))?;
+                opens_whole(&reader)?;
+            }
+            reader.check()?;
+        }
+    }
+    Ok(())
 }
 
 #[test]

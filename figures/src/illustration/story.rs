@@ -60,7 +60,7 @@ pub fn mermaid(view: &View, results: &Results, pins: &Pins, lane: Option<usize>)
         Some(title) => (title.clone(), vec![headline]),
         None => (headline, Vec::new()),
     };
-    let evidence = stories.setups[telling.lane].story.played().footing.as_ref().map(Footing::sentence);
+    let evidence = telling.story.played().footing.as_ref().map(Footing::sentence);
     let authors =
         results.run.scenario().named_notes().into_iter().map(|(name, words)| format!("{name}: {words}"));
     let notes: Vec<String> = notes.into_iter().chain(authors).chain(evidence).collect();
