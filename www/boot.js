@@ -1,7 +1,10 @@
-// Starts the page. If the wasm instance panics, starts a new one with the last scenario that worked.
+// Starts the page. If the wasm instance panics, starts a new one with the last scenario that worked. It never opens
+// anything but the reader's own scenario, because that would replace their address and their text.
 const root = document.getElementById("app");
 const address = () => (location.hash.length > 1 ? location.hash : location.search);
-let module, generation = 0, good = null, losses = 0;
+/** After this many panics that no press came between, the scenario can't run. */
+const MOST_PANICS_IN_A_ROW = 3;
+let module, glue, generation = 0, good = null, panicsInARow = 0;
 
 // Stale-read trials run in a worker. The page has a single Trusted Types policy, which only allows this worker's URL.
 const helper = new URL("worker.js", import.meta.url).href;
@@ -19,6 +22,12 @@ function hire(from) {
 }
 
 document.addEventListener("quorate-good", (event) => { good = event.detail; });
+for (const type of ["click", "pointerdown", "keydown", "popstate"]) addEventListener(type, () => { panicsInARow = 0; }, true);
+addEventListener("popstate", () => {
+  // The last scenario that worked belongs to the entry that the reader has left.
+  good = null;
+  if (root.hidden) location.reload();
+}, true);
 // Browsers remember a failed import, so each new try needs another URL.
 const failures = {};
 /** @param {string} name */
@@ -60,7 +69,8 @@ document.addEventListener("quorate-editor", async ({ target, detail: [onLoad, ..
 document.addEventListener("quorate-panic", (event) => {
   // The instance is unusable after a panic, but the URL still tells us what it was showing.
   const lost = location.href;
-  setTimeout(() => again(String(event.detail), lost), 0);
+  // The widget in the share dialog may have an instance of its own.
+  setTimeout(() => glue?.has_panicked() && again(String(event.detail), lost), 0);
 });
 
 // Links in the help dialog open an example behind it, so close the dialog.
@@ -80,9 +90,10 @@ document.addEventListener("quorate-good", () => setTimeout(() => {
 
 async function begin(from) {
   // Each instance needs its own copy of the JavaScript glue. All share the compiled module.
-  const glue = await import(generation ? `./playground.js?g=${generation}` : "./playground.js");
+  const fresh = await import(generation ? `./playground.js?page=${generation}` : "./playground.js");
   module ??= await compile();
-  await glue.default({ module_or_path: module });
+  await fresh.default({ module_or_path: module });
+  glue = fresh;
   const isDrawn = !generation && !document.documentElement.classList.contains("other");
   if (isDrawn) keepDrawing();
   await glue.start(root, from, hire, isDrawn, !generation);
@@ -122,15 +133,28 @@ async function compile() {
 }
 
 async function again(what, lost) {
+  glue = null;
   generation += 1;
-  losses += 1;
-  const from = losses > 3 ? "" : (good ?? "");
+  panicsInARow += 1;
+  const from = good ?? address();
+  if (panicsInARow >= MOST_PANICS_IN_A_ROW) return giveUp("Quorate can’t run this scenario. That is our fault, and your link is unchanged.", what, lost, from);
   try {
     await begin(from);
-    tell("Something went wrong. The page restarted with the last version that worked.", what, lost);
+    // The new instance may have panicked already.
+    if (root.hidden) return;
+    const note = tell("Something went wrong. The page restarted with the last version that worked.", what, lost);
+    (await load("rescue"))?.offerText(note);
   } catch (error) {
-    tell("Something went wrong, and the page could not restart.", `${what}\n${error}`, lost, "Reload");
+    await giveUp("Something went wrong, and the page could not restart.", `${what}\n${error}`, lost, from);
   }
+}
+
+/** Shows the scenario as text instead of the page. */
+async function giveUp(text, what, lost, from) {
+  root.hidden = true;
+  const note = tell(text, what, lost, "Reload");
+  note.lastElementChild.replaceWith(Object.assign(document.createElement("a"), { href: "../examples/", textContent: "Open an example" }));
+  (await load("rescue"))?.offerText(note, from);
 }
 
 function tell(text, what, lost, reload) {
@@ -150,6 +174,7 @@ function tell(text, what, lost, reload) {
   if (reload) line("button", reload).addEventListener("click", () => location.reload());
   line("button", "Close").addEventListener("click", () => note.remove());
   document.body.prepend(note);
+  return note;
 }
 
 // An example's own page names its parts in its HTML. For other addresses they all start to download now, and an empty one has a stage.

@@ -40,6 +40,7 @@ async function begin() {
   const [ours, [module_or_path]] = await Promise.all([glue, parts]);
   ours.locateParts?.((name) => (asked.add(name), locate(name)));
   await ours.default({ module_or_path });
+  if (ours.has_panicked()) return begin(); // the playground used this instance first
   await ours.load_widgets();
   return ours;
 }

@@ -2,7 +2,7 @@
 
 use quorate_tests::webdriver::Outcome;
 
-use crate::reader::Reader;
+use crate::{link::allow_clipboard, reader::Reader, share::PREVIEW, text::editing};
 
 /// A script that clicks a button while the browser refuses to create the next SVG element. Yew then panics, as it would if the
 /// browser ran out of memory.
@@ -44,16 +44,54 @@ fn after_a_panic_the_page_explains_and_continues() -> Outcome {
     Ok(())
 }
 
+/// Makes every picture panic, also after a restart.
+const REFUSE_PICTURES: &str =
+    "Document.prototype.createElementNS = () => { throw new Error('refused by the test'); }";
+
+fn offered_text(reader: &Reader) -> Outcome<serde_json::Value> {
+    reader.wait("the text in the note", "document.querySelector('.lost textarea')")?;
+    reader.find(".lost textarea")?.property("value")
+}
+
 #[test]
-fn repeated_panics_reset_the_page_to_the_first_example() -> Outcome {
-    let reader = Reader::open("v=1&s=twelve")?;
-    for _ in 0..4 {
-        reader.js(&click_and_panic(ADD))?;
-        reader.wait("the note about the panic", "document.querySelector('.lost')")?;
-        reader.rest()?;
-        reader.find(".lost button")?.click()?;
-    }
-    reader.says("h1", "lost an acknowledged write")?;
-    reader.press("why")?;
-    reader.says(".causes", "split")
+fn a_scenario_that_cannot_run_keeps_its_link_and_is_shown_as_text() -> Outcome {
+    let reader = Reader::open("v=1&s=quarter")?;
+    allow_clipboard(&reader)?;
+    reader.js(&format!("{REFUSE_PICTURES}; location.hash = 'v=1&s=crash-modes&seed=77'"))?;
+    reader.says(".lost", "can’t run this scenario")?;
+    let text = offered_text(&reader)?;
+    assert!(text.as_str().is_some_and(|text| text.contains("seed: 77")), "{text}");
+    assert_eq!(reader.address()?, "v=1&s=crash-modes&seed=77");
+    reader.check_access()?;
+    reader.find("[name=copy-text]")?.click()?;
+    reader.says("[name=copy-text]", "Copied")?;
+    assert_eq!(reader.evaluate("navigator.clipboard.readText()")?, text);
+    reader.js("history.back()")?;
+    reader.wait("the page before", "!document.querySelector('.lost') && document.querySelector('h1')")?;
+    reader.shows_example("quarter")
+}
+
+#[test]
+fn a_typed_text_that_cannot_run_is_offered_as_it_was_typed() -> Outcome {
+    let reader = editing("v=1&s=quarter")?;
+    reader.keys("# my own words")?;
+    reader.address()?;
+    reader.js(&format!("{REFUSE_PICTURES}; {ADD}.click()"))?;
+    reader.says(".lost", "can’t run this scenario")?;
+    let text = offered_text(&reader)?;
+    assert!(text.as_str().is_some_and(|text| text.ends_with("# my own words")), "{text}");
+    Ok(())
+}
+
+#[test]
+fn share_has_its_preview_after_a_panic() -> Outcome {
+    let reader = Reader::open("v=1&s=quarter")?;
+    reader.js(&click_and_panic(ADD))?;
+    reader.says(".lost", "restarted")?;
+    reader.rest()?;
+    reader.find(".lost button")?.click()?;
+    reader.press("share")?;
+    reader.wait("the preview", PREVIEW)?;
+    assert_eq!(reader.js("return !document.querySelector('.lost')")?, true);
+    Ok(())
 }

@@ -267,14 +267,40 @@ fn the_text_stays_while_its_run_is_computed_and_when_that_is_cancelled() -> Outc
 }
 
 #[test]
-fn the_text_survives_a_panic() -> Outcome {
+fn the_text_and_the_address_survive_five_panics() -> Outcome {
     let reader = editing(START)?;
     let text = type_parts(&reader, &[RING, "no such line"])?;
-    reader.js(&click_and_panic("document.querySelector('.actions button')"))?;
-    reader.says(".lost", "restarted")?;
-    reader.rest()?;
+    let address = reader.address()?;
+    for _ in 0..5 {
+        reader.js(&click_and_panic("document.querySelector('.actions button')"))?;
+        reader.says(".lost", "restarted")?;
+        reader.rest()?;
+        reader.wait("the text in the note", "document.querySelector('.lost textarea')")?;
+        assert_eq!(reader.find(".lost textarea")?.property("value")?, text);
+        reader.find(".lost button:last-child")?.click()?;
+        assert_eq!(reader.address()?, address);
+    }
     reader.tab("text")?;
     editor_has(&reader, &text)
+}
+
+#[test]
+fn edit_and_share_show_that_the_text_has_an_error_and_share_leads_to_it() -> Outcome {
+    let reader = editing(START)?;
+    let text = type_parts(&reader, &[GOOD, BROKEN])?;
+    reader.reload()?;
+    editor_has(&reader, &text)?;
+    reader.press("close-drawer")?;
+    reader.find("[name=edit] .has-error")?;
+    reader.press("share")?;
+    reader.says(".share [role=alert]", "Your text has an error")?;
+    reader.check_access()?;
+    reader.press("show-error")?;
+    reader.says(".remarks .error", "Line 7")?;
+    type_parts(&reader, &[GOOD])?;
+    reader.press("share")?;
+    assert_eq!(reader.js("return !document.querySelector('.has-error, .text-error')")?, true);
+    reader.check()
 }
 
 #[test]

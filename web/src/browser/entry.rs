@@ -57,7 +57,9 @@ pub(crate) fn keep_keys(text: &str) {
 pub(crate) fn typed() -> Option<Rc<Typed>> {
     let (stored, keys) = (field(2), last_keys());
     let good = field(3).filter(|_| keys.is_none() || keys == stored);
-    Some(Rc::new(Typed { text: keys.or(stored)?, good }))
+    let text = keys.or(stored)?;
+    let has_error = good.as_ref().is_some_and(|good| *good != text);
+    Some(Rc::new(Typed { text, good, has_error }))
 }
 
 /// Writes the entry, or with `is_new` adds one. Without an address, the URL stays.

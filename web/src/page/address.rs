@@ -55,6 +55,10 @@ impl Entry {
 
     fn write(&mut self, is_new: bool) {
         let Some(state) = &self.state else { return };
+        // Listeners and timers outlive a panic, but by then the history belongs to the next instance.
+        if super::has_panicked() {
+            return;
+        }
         let (address, typed) = (state.scenario().address(), state.typed());
         // An empty address and a query stay as they are, until something changes.
         let fragment = browser::fragment();
@@ -119,6 +123,9 @@ pub(super) fn use_address(
             on_text.emit(());
         }
         let visit = move || {
+            if super::has_panicked() {
+                return;
+            }
             // The editor then hands over its last keys, which belong to the state that the reader leaves.
             browser::announce(&browser::document(), "quorate-leave", &JsValue::NULL);
             let mut entry = entry.borrow_mut();
@@ -146,7 +153,9 @@ pub(super) fn use_address(
     // Writing an address is too slow for each frame of playback, and for each step of a drag.
     let still = super::hooks::use_without_instant(state);
     use_effect_with((!state.is_dragging()).then_some(still), |still| {
-        if let Some(state) = still {
+        if let Some(state) = still
+            && !super::has_panicked()
+        {
             browser::announce(&browser::document(), "quorate-good", &state.scenario().address().into());
         }
     });

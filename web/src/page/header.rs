@@ -52,6 +52,9 @@ pub(super) fn Header(HeaderProps { state, dispatch, title, tab, on_tab, children
     let (last_tab, editing) = (use_mut_ref(Tab::default), tab.filter(|tab| *tab != Tab::Why));
     let next_tab = editing.unwrap_or(*last_tab.borrow());
     last_tab.replace(next_tab);
+    let has_error = state.has_text_error();
+    let next_tab = if has_error { Tab::Text } else { next_tab };
+    let on_text = on_tab.reform(|()| Some(Tab::Text));
     let on_edit = on_tab.reform(move |_| editing.is_none().then_some(next_tab));
     let is_challenge = state.scenario().is_challenge();
     html! {
@@ -68,9 +71,9 @@ pub(super) fn Header(HeaderProps { state, dispatch, title, tab, on_tab, children
             <div class="acts">
                 { icon_button("undo", "Undo (Ctrl+Z)", icon(UNDO, "none"), !state.can_undo(), on_click(dispatch, Action::Undo)) }
                 if !is_challenge || state.typed().is_some() {
-                    <button type="button" name="edit" class="labelled" aria-expanded={editing.is_some().to_string()} onclick={on_edit}>{ icon(PENCIL, "none") }<span>{ "Edit" }</span></button>
+                    <button type="button" name="edit" class="labelled" aria-expanded={editing.is_some().to_string()} onclick={on_edit}>{ icon(PENCIL, "none") }<span>{ "Edit" }</span>if has_error { <b class="has-error" role="img" aria-label="The text has an error" title="The text has an error">{ "!" }</b> }</button>
                 }
-                { share_button(state, bundles::shown(state.scenario()), title) }
+                { share_button(state, bundles::shown(state.scenario()), title, on_text) }
             </div>
         </header>
     }

@@ -17,5 +17,5 @@ mod text;
 mod widget;
 
 pub(crate) use frame::{Frame, Tab};
-pub use start::start;
+pub use start::{has_panicked, start};
 pub use widget::{Mounted, address_of, load_settings, load_widgets, mount, warnings_of};

@@ -8,14 +8,25 @@ use crate::{
 use js_sys::Function;
 use quorate_figures::{Shared, catalog};
 use quorate_model::scenario::{DiagramKind, Pane};
+use std::sync::atomic::{AtomicBool, Ordering};
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 
-/// Dispatches an event on panic. The wasm instance is then unusable, so `www/boot.js` or `www/embed.js` starts a new one.
+/// Dispatches an event on the first panic. The wasm instance is then unusable, so `www/boot.js` or `www/embed.js` starts a new one.
+/// Its old listeners and timers may panic again, which must not disturb the new one.
 pub(super) fn announce_panics() {
+    static IS_ANNOUNCED: AtomicBool = AtomicBool::new(false);
     yew::set_custom_panic_hook(Box::new(|info| {
-        browser::announce(&browser::document(), "quorate-panic", &info.to_string().into());
+        if !IS_ANNOUNCED.swap(true, Ordering::Relaxed) {
+            browser::announce(&browser::document(), "quorate-panic", &info.to_string().into());
+        }
     }));
+}
+
+/// True once this instance is unusable. A panic never unwinds here, so it never ends.
+#[wasm_bindgen]
+pub fn has_panicked() -> bool {
+    std::thread::panicking()
 }
 
 const MISSING: &str = "A part of the program is missing.";

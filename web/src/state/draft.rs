@@ -18,6 +18,8 @@ pub struct Typed {
     pub text: String,
     /// The last text that ran. `None` if the page was left before it had read `text`.
     pub good: Option<String>,
+    /// True if `text` has an error, so that the page and its link lack some of it.
+    pub has_error: bool,
 }
 
 /// The text in the editor: the typed one, with the changes that were made on the page since.
@@ -108,7 +110,8 @@ impl Draft {
     pub fn write(&self, text: String) -> Action {
         let own = read(&text).0.scenario.clone();
         let scenario = own.map(|own| Shared::new(self.in_example(&text, &own).unwrap_or(own)));
-        Action::Write(Rc::new(Typed { text, good: Some(self.good.clone()) }), scenario)
+        let typed = Typed { text, good: Some(self.good.clone()), has_error: scenario.is_none() };
+        Action::Write(Rc::new(typed), scenario)
     }
 
     /// An edit of a written-out example is a change to that example, as a drag would be. So the page keeps its title and its names, and
@@ -203,6 +206,16 @@ mod tests {
     }
 
     #[test]
+    fn an_error_is_known_until_it_is_corrected_or_undone() {
+        let broken = typing(&start(), &[GOOD, BROKEN]);
+        assert!(broken.has_text_error());
+        assert!(broken.after(&Action::Edit(Edit::set("until", "4s"))).has_text_error());
+        assert!(!typing(&broken, &[GOOD]).has_text_error());
+        assert!(!broken.after(&Action::Undo).has_text_error());
+        assert!(broken.after(&Action::Undo).after(&Action::Redo).has_text_error());
+    }
+
+    #[test]
     fn a_comment_stays_when_the_page_removes_its_line() {
         let state = typing(&start(), &["example: quarter\nreplicas: 2  # for now\n"]);
         assert_eq!(state.scenario().setting("rf"), "2");
@@ -241,7 +254,8 @@ mod tests {
 
     #[test]
     fn a_text_that_was_never_read_runs_without_an_undo_step() {
-        let state = start().with_typed(Some(Rc::new(Typed { text: GOOD.into(), good: None })));
+        let state =
+            start().with_typed(Some(Rc::new(Typed { text: GOOD.into(), good: None, has_error: false })));
         let is_due = |state: &State| state.typed().is_some_and(|typed| draft(state).is_due(typed));
         assert!(is_due(&state));
         let state = typing(&state, &[GOOD]);

@@ -207,6 +207,11 @@ impl State {
         self.typed.as_ref()
     }
 
+    /// True if the typed text has an error. The scenario is then that of the last text that ran.
+    pub fn has_text_error(&self) -> bool {
+        self.typed.as_ref().is_some_and(|typed| typed.has_error)
+    }
+
     /// The number of the visit whose address this state came from. `None` once the reader has changed something.
     pub const fn visit(&self) -> Option<u32> {
         self.visit
@@ -587,7 +592,7 @@ impl State {
             && old.is_some_and(|old| old.text.len() <= typed.text.len())
             && self.past.last().is_some_and(|(last, _)| is_same_cluster(last, &next))
             && is_same_cluster(self.scenario(), &next);
-        let typed = Some(Rc::new(Typed { text: typed.text.clone(), good }));
+        let typed = Some(Rc::new(Typed { text: typed.text.clone(), good, has_error: typed.has_error }));
         (self.drag, self.is_typing) = (None, true);
         if is_restored || is_more {
             (self.typed, self.visit) = (typed, before.visit);

@@ -48,11 +48,12 @@ use yew::prelude::*;
 /// An arrow that leaves a box.
 const SHARE: &str = "M10 12.5V3M6.5 6.5L10 3l3.5 3.5M4 10.5v6h12v-6";
 
-/// The button that opens the dialog. `views` are the views on the page.
+/// The button that opens the dialog. `views` are the views on the page, and `on_text` opens the editor.
 pub(crate) fn share_button(
     state: &Shared<State>,
     views: Vec<&'static View>,
     title: &Shared<RefCell<String>>,
+    on_text: Callback<()>,
 ) -> Html {
     let (state, title) = (state.clone(), title.clone());
     let content = Callback::from(move |on_close: Callback<Event>| {
@@ -60,6 +61,7 @@ pub(crate) fn share_button(
             state: state.clone(),
             views: views.clone(),
             name: title.borrow().clone(),
+            on_text: on_text.clone(),
             on_close: on_close.clone(),
         };
         let content = Callback::from(move |dialogs: &'static Dialogs| (dialogs.share)(props.clone()));
@@ -76,11 +78,12 @@ pub(super) struct ShareProps {
     views: Vec<&'static View>,
     /// The page's title.
     name: String,
+    on_text: Callback<()>,
     on_close: Callback<Event>,
 }
 
 #[component]
-pub(super) fn Share(ShareProps { state, views, name, on_close }: &ShareProps) -> Html {
+pub(super) fn Share(ShareProps { state, views, name, on_text, on_close }: &ShareProps) -> Html {
     let (dialog, close) = use_modal();
     let now = use_context::<Instant>();
     // Capture the instant once, because the player may still be running.
@@ -154,6 +157,7 @@ pub(super) fn Share(ShareProps { state, views, name, on_close }: &ShareProps) ->
                 { icon_button("close", "Close", icon(CROSS, "none"), false, forward_click(&close)) }
             </div>
             <div class="ways">
+                if state.has_text_error() { { text_error(&close, on_text) } }
                 { for first }
                 { for site::question(&site) }
                 { for send(name, &link) }
@@ -168,6 +172,23 @@ pub(super) fn Share(ShareProps { state, views, name, on_close }: &ShareProps) ->
             </div>
             <Preview address={embedding.address} title={(*title).clone()} host={*host} {on_host} />
         </dialog>
+    }
+}
+
+/// Says that everything below lacks some of the typed text, and leads to its error.
+fn text_error(close: &Callback<()>, on_text: &Callback<()>) -> Html {
+    let close = close.clone();
+    let on_text = on_text.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        close.emit(());
+        on_text.emit(());
+    });
+    html! {
+        <section class="text-error" role="alert">
+            <h3>{ "Your text has an error" }</h3>
+            <p>{ "Links and pictures show its last version that ran, without your later changes." }</p>
+            <div class="row">{ button("show-error", "primary first", "Show the error".into(), false, onclick) }</div>
+        </section>
     }
 }
 
