@@ -71,7 +71,8 @@ fn share_opens_on_every_tab_and_picture_of_a_run_with_setups_and_a_what_if() -> 
     let own = "replication: leader\nnodes: Berlin, Madrid, Lisbon\nship interval: 50 ms\n\
         at 5 ms Maria writes cart = 3\nat 20 ms Berlin crashes";
     let own = Reader::open(&from_text(own).scenario.expect("a valid text").address())?;
-    own.wait_for(".next [name=what-if]")?.click()?;
+    own.wait_for(".next [name=what-if]")?;
+    own.find(".next [name=what-if]")?.click()?;
     let with_what_if = own.address()?;
     assert!(with_what_if.contains("whatif="), "{with_what_if}");
     for (address, setups) in [(with_what_if.as_str(), 2), ("v=1&s=crash-modes", 3)] {
@@ -212,7 +213,7 @@ fn a_ring_has_nothing_that_moves_and_its_block_is_its_text() -> Outcome {
     reader.says(".copy-line:has([name=copy-code])", "```quorate")?;
     let block = copied(&reader, "copy-code")?;
     let text = block.trim_start_matches("```quorate").trim_end_matches('`');
-    let read = quorate_notation::notation::from_text(text).scenario.map(|scenario| scenario.address());
+    let read = from_text(text).scenario.map(|scenario| scenario.address());
     assert_eq!(
         read,
         Some(quorate_model::scenario::parse("v=1&s=quarter&rf=1&title=Go-20-231").scenario.address())

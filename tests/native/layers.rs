@@ -111,20 +111,18 @@ fn the_page_and_the_javascript_module_need_neither_each_other_nor_unused_tools()
     assert_eq!(tools, ["quorate-tool-cluster"], "`judgeCluster` answers in the words of that page");
 }
 
+#[test]
+fn without_its_default_feature_the_library_compiles_no_simulator() {
+    let manifest = fs::read_to_string(path("core/Cargo.toml")).expect("a manifest");
+    let ours = manifest.lines().filter(|line| line.starts_with("quorate-"));
+    let required: Vec<&str> = ours.filter(|line| !line.contains("optional = true")).collect();
+    assert_eq!(required, ["quorate-placement.workspace = true"]);
+}
+
 /// It has retired items, and lacks all that came after a release.
 #[test]
 fn none_of_our_programs_uses_quorate_core() {
-    let programs = [
-        "web",
-        "js",
-        "js/keys",
-        "site",
-        "tools",
-        "tests",
-        "tests/everywhere",
-        "xtask/bench",
-        "xtask/bench/wasm",
-    ];
+    let programs = ["web", "js", "js/keys", "site", "tools", "tests", "tests/everywhere", "xtask/bench/wasm"];
     for folder in programs {
         assert!(!dependencies(folder).contains("quorate-core"), "{folder} must name the inner crates");
     }

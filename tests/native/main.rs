@@ -22,6 +22,7 @@ mod history_page;
 mod lab;
 mod latency;
 mod layers;
+mod library;
 mod load;
 mod look;
 mod metrics;

@@ -1,7 +1,7 @@
 //! Where data lives: hash functions, partitions, replicas in racks, and the quorums that survive a failure. Nothing here happens
 //! over time. `util` has the types that all other crates share.
 //!
-//! Programs use these modules through `quorate-core`.
+//! Other people's programs use [`library`], through `quorate-core`.
 #![no_std]
 #![forbid(unsafe_code)]
 
@@ -9,6 +9,7 @@ extern crate alloc;
 
 pub mod fault_tolerance;
 pub mod hash;
+pub mod library;
 pub mod margin;
 pub mod partition;
 pub mod placement;

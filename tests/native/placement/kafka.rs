@@ -1,12 +1,11 @@
 //! Kafka's two placement algorithms: the old `AdminUtils`, and the KRaft placer.
 
-use super::{
-    java::JavaRandom,
-    topologies::{are_different, cases, number, racks, sites, topology},
-};
+use super::topologies::{are_different, cases, number, racks, sites, topology};
 use proptest::prelude::*;
 use quorate_model::{
-    placement::{Copies, KafkaAdminUtils, KafkaStart, KraftStriped, PlacementError, Table, Zeros},
+    placement::{
+        Copies, JavaRandom, KafkaAdminUtils, KafkaStart, KraftStriped, PlacementError, Table, Zeros,
+    },
     topology::{Member, Topology},
     util::NodeId,
 };

@@ -7,7 +7,6 @@ mod balanced_tokens;
 mod cassandra;
 mod explicit;
 mod hdfs;
-mod java;
 mod kafka;
 mod pinned;
 mod redis;

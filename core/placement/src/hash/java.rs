@@ -2,10 +2,12 @@
 //!
 //! Besides being a hash function for keys, it decides the order of a `java.util.HashMap`, which Kafka's placement depends on.
 
-use alloc::string::String;
-
+/// Invalid bytes count as U+FFFD. Unlike `String::from_utf8_lossy`, this never allocates.
 pub(super) fn hash_code(key: &[u8]) -> i32 {
-    hash_code_of_units(String::from_utf8_lossy(key).encode_utf16())
+    hash_code_of_units(key.utf8_chunks().flat_map(|chunk| {
+        let replacement = (!chunk.invalid().is_empty()).then_some(char::REPLACEMENT_CHARACTER as u16);
+        chunk.valid().encode_utf16().chain(replacement)
+    }))
 }
 
 pub(super) fn hash_code_of_units(units: impl Iterator<Item = u16>) -> i32 {

@@ -38,6 +38,11 @@ impl Assignment {
         Assignment { nodes, owners }
     }
 
+    /// `owners` has the index in `nodes` of each partition's owner.
+    pub(crate) const fn of_owners(nodes: Vec<NodeId>, owners: Vec<u32>) -> Self {
+        Assignment { nodes, owners }
+    }
+
     /// Redistributes the partitions over a new list of nodes, moving as few as possible. With p partitions and n nodes, each node
     /// ends up with ⌊p/n⌋ or ⌈p/n⌉.
     #[must_use]
@@ -90,7 +95,8 @@ impl Assignment {
         self.nodes.get(self.place(partition)).copied()
     }
 
-    fn place(&self, partition: u32) -> usize {
+    /// The index of a partition's owner in the list of nodes. It is out of range if there is none.
+    pub(crate) fn place(&self, partition: u32) -> usize {
         self.owners.get(partition as usize).map_or(usize::MAX, |place| *place as usize)
     }
 

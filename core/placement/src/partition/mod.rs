@@ -37,6 +37,7 @@ pub use range::KeyRanges;
 pub use rendezvous::Rendezvous;
 pub use ring::{Ring, RingNode, Walk, WalkStep};
 pub use slots::Slots;
+pub(crate) use slots::values_with_remainder;
 pub use tokens::generated_tokens;
 pub use weighted_node::WeightedNode;
 

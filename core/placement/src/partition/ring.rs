@@ -181,6 +181,15 @@ impl Ring {
         }
     }
 
+    /// The same ring with other ids for its nodes, in list order.
+    pub(crate) fn with_ids(&self, ids: &[NodeId]) -> Ring {
+        let mut ring = self.clone();
+        for (node, id) in ring.nodes.iter_mut().zip(ids) {
+            node.id = *id;
+        }
+        ring
+    }
+
     /// The width of the hash space in bits.
     pub const fn bits(&self) -> u32 {
         self.bits

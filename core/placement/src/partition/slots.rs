@@ -32,11 +32,15 @@ impl Slots {
 
     /// The number of hash values in a partition.
     pub fn values(&self, partition: u32) -> Count {
-        let n = u64::from(self.assignment.len().max(1));
-        let (each, rest) = Count::space(self.function.residue_bits()).divided(n);
-        let first = self.function.least_residue(n);
-        each + Count::from(u128::from((u64::from(partition) + n - first) % n < rest))
+        values_with_remainder(self.function, partition.into(), self.assignment.len().max(1).into())
     }
+}
+
+/// The number of a function's values for which hash mod `n` is `remainder`.
+pub(crate) fn values_with_remainder(function: HashFn, remainder: u64, n: u64) -> Count {
+    let (each, rest) = Count::space(function.residue_bits()).divided(n);
+    let first = function.least_residue(n);
+    each + Count::from(u128::from((remainder + n - first) % n < rest))
 }
 
 #[cfg(test)]

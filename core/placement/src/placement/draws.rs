@@ -1,7 +1,7 @@
 use crate::util::Random;
 
-/// A source of random numbers for a placement. Tests supply a port of `java.util.Random`, to compare our results with a real
-/// system's.
+/// A source of random numbers for a placement. With [`JavaRandom`](super::JavaRandom), it draws what a real
+/// system would.
 pub trait Draws {
     /// Draws a number below `n`, which must not be 0.
     fn below(&mut self, n: u32) -> u32;

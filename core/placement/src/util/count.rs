@@ -1,4 +1,4 @@
-use core::{fmt, iter::Sum, ops::Add, ops::Sub};
+use core::{cmp::Ordering, fmt, iter::Sum, ops::Add, ops::Sub};
 use ethnum::U256;
 
 /// An exact number of hash values. The largest hash space, SHA-1, has 2^160 of them.
@@ -94,6 +94,19 @@ impl Share {
     /// The fraction as a number from 0 to 1.
     pub fn approx(self) -> f64 {
         self.num.approx() / self.den.approx()
+    }
+
+    /// Compares the values of two fractions. Their cross products could overflow, so it compares their continued fractions.
+    pub fn compare(self, other: Share) -> Ordering {
+        let whole = |share: Share| share.num.0 / share.den.0;
+        let rest = |share: Share| Count(share.num.0 % share.den.0);
+        whole(self).cmp(&whole(other)).then_with(|| {
+            if rest(self) == Count::ZERO || rest(other) == Count::ZERO {
+                return rest(self).cmp(&rest(other));
+            }
+            let inverse = |share: Share| Share { num: share.den, den: rest(share) };
+            inverse(other).compare(inverse(self))
+        })
     }
 
     /// The fraction in units of 1/`scale`, rounded half up: `scaled(1000)` gives tenths of a per cent.

@@ -163,6 +163,8 @@ pub const API_NODES: u32 = 10_000;
 pub const API_VNODES: u32 = 100_000;
 /// Tokens per ring in the API.
 pub const API_TOKENS: u32 = 2_000_000;
+/// The least common multiple of two numbers of partitions whose owners are compared.
+pub const COMPARED_REMAINDERS: u32 = 4_000_000;
 /// Keys or ring positions per call.
 pub const API_KEYS: u32 = 1_000_000;
 /// Bytes of all keys per call.
@@ -174,6 +176,8 @@ pub const API_PARTITION_NUMBER: u32 = 0x7fff_ffff;
 /// Partitions × replicas² × nodes, for placements that scan every node for each replica. At the limit, a call takes a few
 /// seconds.
 pub const API_PLACEMENT_STEPS: u64 = 1_000_000_000;
+/// Replicas × consistency levels in one call of `survive`. At the limit, it takes a few seconds.
+pub const API_SURVIVAL_STEPS: u64 = 100_000_000;
 /// Bytes that rendezvous hashing reads per call, or nodes × slots of a Maglev table. At the limit, a call takes a few seconds.
 pub const API_ROUTE_STEPS: u64 = 1_000_000_000;
 /// Bytes of all distinct rack, host and data centre names per call.

@@ -59,7 +59,8 @@ impl KeyFileReader {
 }
 
 struct Lines {
-    is_text: bool,
+    /// What the file is, if it isn't text.
+    binary: Option<&'static str>,
     layout: Layout,
     keys: KeyReader,
     line: Vec<u8>,
@@ -80,7 +81,7 @@ impl Lines {
         };
         let binary = binary_kind(start).inspect(|kind| keys.report(1, LineFault::Binary(kind), b""));
         let mut lines = Lines {
-            is_text: binary.is_none(),
+            binary,
             layout,
             keys,
             line: Vec::new(),
@@ -94,7 +95,7 @@ impl Lines {
     }
 
     fn push(&mut self, chunk: &[u8]) {
-        if !self.is_text {
+        if self.binary.is_some() {
             return;
         }
         for &byte in chunk {
