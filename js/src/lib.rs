@@ -25,6 +25,7 @@ pub mod read_cluster;
 pub mod read_config;
 pub mod read_keys;
 pub mod render;
+pub mod ring;
 pub mod run;
 pub mod search;
 pub mod staleness;

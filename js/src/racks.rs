@@ -5,7 +5,8 @@ use crate::error::{ApiError, ErrorCode};
 use quorate_model::results::{Racks, Run};
 use quorate_model::scenario::{Cluster, Edit, Scenario, key};
 use quorate_model::topology::Site;
-use quorate_model::util::{NodeId, Unit};
+use quorate_model::util::{NodeId, OrderBy, Unit};
+use std::mem::discriminant;
 
 /// The scenario with the racks view shown and any comparison turned off.
 pub(crate) fn in_racks(scenario: Scenario) -> Scenario {
@@ -37,7 +38,7 @@ fn is_shared(cluster: &Cluster, site: Site) -> bool {
     cluster.sites().iter().filter(|other| other.rack == site.rack).count() > 1
 }
 
-/// Looks up the node, rack, data centre or region with this id. A qualified rack id, such as `d1.r2`, resolves to its nodes.
+/// Looks up the node, rack, data centre or region with this id, or else with this name. A qualified rack id, such as `d1.r2`, resolves to its nodes.
 pub(crate) fn units(cluster: &Cluster, id: &str) -> Result<Vec<Unit>, ApiError> {
     let mut known: Vec<Unit> = Vec::new();
     for node in cluster.nodes() {
@@ -51,6 +52,18 @@ pub(crate) fn units(cluster: &Cluster, id: &str) -> Result<Vec<Unit>, ApiError> 
             let nodes = cluster.nodes().iter().filter(|node| node.site == site);
             return Ok(nodes.map(|node| Unit::Node(node.id)).collect());
         }
+    }
+    let mut named: Vec<Unit> = known.iter().copied().filter(|unit| cluster.name_of(*unit) == id).collect();
+    named.order();
+    named.dedup();
+    if let [one, other, ..] = named[..]
+        && named.iter().any(|unit| discriminant(unit) != discriminant(&one))
+    {
+        let cause = format!("is the name of {one} and of {other}: give one of these ids");
+        return Err(ApiError::about(ErrorCode::Conflict, &id.into(), &cause).near(&one));
+    }
+    if !named.is_empty() {
+        return Ok(named);
     }
     let near = nearest(&known, id);
     let cause = format!("is not a node, rack, data centre or region of the cluster, such as {near}");

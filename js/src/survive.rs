@@ -1,14 +1,20 @@
+mod nodes;
+
 use crate::address::Address;
-use crate::call::{Answer, call_at};
+use crate::call::{Answer, answer, call_at, read_optional};
 use crate::error::ApiError;
 use crate::level::LevelName;
 use crate::number::Share;
 use crate::racks;
 use quorate_figures::racks::text;
+use quorate_js_keys::{call::read, library::RingOptions};
 use quorate_model::quorum::Level;
 use quorate_model::results::Racks;
 use quorate_model::util::Unit;
-use quorate_model::{fault_tolerance, util::OrderBy};
+use quorate_model::{
+    fault_tolerance,
+    util::{OrderBy, limit},
+};
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -16,8 +22,9 @@ use wasm_bindgen::prelude::*;
 /// The parts of a cluster that fail.
 #[derive(Deserialize, Tsify)]
 pub struct SurviveOptions {
-    /// Ids of the nodes, racks, data centres and regions that fail, such as `n1`, `r2`, `d1` or `g1`. Overrides the failures in
-    /// the address. If several data centres have a rack 2, `d1.r2` picks one of them and `r2` picks all.
+    /// The nodes, racks, data centres and regions that fail, by their own names. In an address, ids such as `n1`, `r2`, `d1` or
+    /// `g1` work too, and the list overrides its failures. If several data centres have the same rack, `d1.r2` picks one of them
+    /// and `r2` picks all.
     #[tsify(optional)]
     down: Option<Vec<String>>,
 }
@@ -35,7 +42,7 @@ pub struct Survived {
     under_replicated: u32,
     /// Availability at each consistency level. Local levels are listed once per data centre.
     levels: Vec<Held>,
-    /// A summary in words, for the consistency level in the address.
+    /// A summary in words, for the consistency level in the address, or else for QUORUM.
     sentence: String,
 }
 
@@ -57,10 +64,25 @@ pub struct Held {
     writable_share: Share,
 }
 
+/// An address, or the nodes and settings that `place` takes.
+#[derive(Deserialize, Tsify)]
+#[tsify(type = "Address | RingOptions")]
+pub struct AnyCluster;
+
 /// Counts the partitions that can still be read and written if parts of a cluster fail.
+///
+/// ```js
+/// survive({ nodes, placement: "nts", rf: 3 }, { down: ["middle"] })
+/// ```
 #[wasm_bindgen]
-pub fn survive(address: Ts<Address>, options: Option<Ts<SurviveOptions>>) -> Answer<Survived> {
-    call_at(address, options, |address, options| Survived::new(address, options.down.as_deref()))
+pub fn survive(cluster: Ts<AnyCluster>, options: Option<Ts<SurviveOptions>>) -> Answer<Survived> {
+    let cluster: JsValue = cluster.into();
+    if !cluster.is_object() {
+        let address = Ts::new_unchecked(cluster);
+        return call_at(address, options, |address, options| Survived::new(address, options.down.as_deref()));
+    }
+    let ring = read::<RingOptions>(&cluster, limit::API_KEYS, limit::API_KEY_BYTES);
+    answer(ring.and_then(|ring| nodes::survived(ring, &read_optional(options)?.down.unwrap_or_default())))
 }
 
 impl Survived {

@@ -38,8 +38,8 @@ export function answer(quorate, [name, ...args]) {
     if (name === "mermaid") return { kind: result.split("\n")[0] };
     return result;
   } catch (error) {
-    if (error instanceof Error) throw error;
-    return { refused: error };
+    if (!("code" in error)) throw error;
+    return { refused: { ...error } };
   }
 }
 

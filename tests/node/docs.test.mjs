@@ -10,7 +10,7 @@ import { DIST } from "./dist.mjs";
 
 const guide = await readFile(new URL("../../docs/javascript.md", import.meta.url), "utf8");
 const types = await readFile(new URL("module/quorate.d.ts", DIST), "utf8");
-const functions = Object.keys(quorate).filter((name) => /^[a-z]+$|Cluster$|Config$|Keys$|Text$/.test(name) && name !== "default");
+const functions = Object.keys(quorate).filter((name) => /^[a-z]+$|Cluster$|Config$|Keys$|.Ring$|Text$/.test(name) && name !== "default");
 
 for (const [, title, example] of guide.matchAll(/^## ([^\n]+)\n(?:(?!^## ).)*?^```js\n(.*?)^```/gms)) {
   test(`guide: ${title}`, () => {

@@ -1,4 +1,4 @@
-// No input can make the module panic. Every call returns, or throws a plain object that explains the error.
+// No input can make the module panic. Every call returns, or throws an error that explains the cause.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
@@ -12,9 +12,9 @@ const CODES = new Set(
   "missing type unreadable unknown-option conflict number range word text duplicate limit".split(" "),
 );
 
-/** Our errors are plain objects with five members. */
+/** Our errors have five enumerable members. */
 function checkError(error, call) {
-  assert.equal(Object.getPrototypeOf(error), Object.prototype, `${call} threw ${String(error)}`);
+  assert.ok(error instanceof Error && error.name === "QuorateError", `${call} threw ${String(error)}`);
   assert.deepEqual(Object.keys(error), ["code", "field", "value", "message", "hint"]);
   assert.ok(CODES.has(error.code), error.code);
   for (const member of ["field", "value", "message"]) assert.equal(typeof error[member], "string");

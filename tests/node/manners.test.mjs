@@ -8,9 +8,10 @@ import { quorate, thrown } from "./quorate.mjs";
 
 const types = fileURLToPath(new URL("../../dist/module/quorate.d.ts", import.meta.url));
 
-test("an error is a plain object that can be logged", () => {
+test("an error is an Error that can be logged, and whose fields can be posted", () => {
   const error = thrown(() => quorate.place({ system: "redsi", keys: ["a"] }));
-  assert.equal(Object.getPrototypeOf(error), Object.prototype);
+  assert.ok(error instanceof Error);
+  assert.deepEqual(structuredClone({ ...error }), JSON.parse(JSON.stringify(error)));
   assert.deepEqual(Object.keys(error), ["code", "field", "value", "message", "hint"]);
   assert.equal(String(error), `QuorateError: ${error.message}`);
   assert.match(error.stack, /^QuorateError: system.*\n.*place.*\n.*manners\.test\.mjs/);

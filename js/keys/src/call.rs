@@ -14,7 +14,10 @@ use wasm_bindgen::prelude::*;
 #[wasm_bindgen(module = "/src/front.js")]
 extern "C" {
     fn copied(options: &JsValue, longest: u32, room: usize, packs_keys: bool) -> SafeCopy;
-    fn thrown(error: &JsValue, message: &str) -> JsValue;
+    fn thrown(fields: &JsValue) -> JsValue;
+    /// Writes a usual key as UTF-8, and returns its length. Any other value gives -1.
+    #[wasm_bindgen(js_name = writtenKey)]
+    pub fn written_key(key: &JsValue, bytes: &mut [u8]) -> i32;
     fn encoded(text: &JsValue, room: usize) -> Option<Vec<u8>>;
 }
 
@@ -62,15 +65,15 @@ where
     answer_in_rows(read_options(options).and_then(work))
 }
 
-/// Like `call`, for a list of numbers, which wasm-bindgen converts directly to a `Uint32Array`.
-pub fn call_for_numbers<O: Tsify + DeserializeOwned, A>(
+/// Like `call`, for a result that wasm-bindgen converts itself, such as a `Uint32Array`.
+pub fn call_for_own_type<O: Tsify + DeserializeOwned, A>(
     options: Ts<O>,
     work: impl FnOnce(O) -> Result<A, ApiError>,
 ) -> Result<A, Ts<ApiError>> {
     read_options(options).and_then(work).map_err(|error| to_throw(&error))
 }
 
-/// Like `call_for_numbers`, for options whose `keys` may arrive as [`Value::Lines`].
+/// Like `call_for_own_type`, for options whose `keys` may arrive as [`Value::Lines`].
 pub(crate) fn call_with_many_keys<O: Tsify + DeserializeOwned, A>(
     options: Ts<O>,
     work: impl FnOnce(O) -> Result<A, ApiError>,
@@ -112,8 +115,8 @@ pub fn answer<A: Tsify + Serialize>(result: Result<A, ApiError>) -> Answer<A> {
     result.map(|answer| written(&answer)).map_err(|error| to_throw(&error))
 }
 
-fn to_throw(error: &ApiError) -> Ts<ApiError> {
-    Ts::new_unchecked(thrown(&written(error).into(), &error.message))
+pub fn to_throw(error: &ApiError) -> Ts<ApiError> {
+    Ts::new_unchecked(thrown(&written(error).into()))
 }
 
 fn written<T: Tsify + Serialize>(answer: &T) -> Ts<T> {

@@ -86,7 +86,7 @@ impl Partitioning {
 pub(crate) struct NodeSpec {
     pub(crate) id: Rc<str>,
     /// `None` if the tokens are generated.
-    tokens: Option<Arc<[Point]>>,
+    pub(crate) tokens: Option<Arc<[Point]>>,
     pub(crate) weight: u32,
     pub(crate) dc: Option<String>,
     pub(crate) rack: Option<String>,

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize, de};
 use std::fmt::{self, Display};
 use tsify::Tsify;
 
-/// The error that functions throw if an option is invalid. It is a plain object, not an `Error`.
+/// The error that functions throw if an option is invalid. It is an `Error` with these enumerable fields.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct ApiError {
     pub code: ErrorCode,

@@ -184,14 +184,23 @@ export function encoded(text, room) {
 }
 
 /**
- * Makes an error readable in logs. It stays a plain object with the same enumerable members.
- * @param {object} error
- * @param {string} message
+ * Writes a string as UTF-8, and returns its length. Returns -1 for anything but a usual key that is sure to fit.
+ * @param {unknown} key
+ * @param {Uint8Array} bytes
  */
-export function thrown(error, message) {
-  const text = `QuorateError: ${message}`, frames = (new Error().stack ?? "").replace(/^Error\n/, "").split("\n");
+export function writtenKey(key, bytes) {
+  return typeof key === "string" && 3 * key.length <= bytes.length ? writeKey(key, bytes, 0) : -1;
+}
+
+/**
+ * An `Error` with the fields of an `ApiError`. All are enumerable, also `message`.
+ * @param {{ message: string }} fields
+ */
+export function thrown(fields) {
+  const error = new Error(), frames = (error.stack ?? "").replace(/^Error\n/, "").split("\n");
   // The caller's frames come after those of the module's own code.
-  const stack = [text, ...frames.slice(frames.findLastIndex((frame) => frame.includes("wasm-function")) + 1)].join("\n");
+  const callers = frames.slice(frames.findLastIndex((frame) => frame.includes("wasm-function")) + 1);
   const hidden = (/** @type {unknown} */ value) => ({ value, writable: true, configurable: true });
-  return Object.defineProperties(error, { stack: hidden(stack), toString: hidden(() => text) });
+  const stack = [`QuorateError: ${fields.message}`, ...callers].join("\n");
+  return Object.assign(Object.defineProperties(error, { name: hidden("QuorateError"), stack: hidden(stack) }), fields);
 }

@@ -7,7 +7,7 @@
 //!
 //! - Types and their documentation become the `.d.ts` files, through tsify and wasm-bindgen.
 //! - [`call`] is the only file that touches JavaScript. The rest is pure and tested natively, with options written as JSON.
-//! - An invalid option produces an [`ApiError`](error::ApiError), which is thrown as a plain object. Nothing panics, because a
+//! - An invalid option produces an [`ApiError`](error::ApiError), which is thrown as an `Error`. Nothing panics, because a
 //!   panic ends the instance.
 //! - Limits are defined in [`quorate_model::util::limit`] and checked before memory is allocated.
 
@@ -18,6 +18,7 @@ pub mod copies;
 pub mod error;
 pub mod hash;
 mod key_list;
+pub mod library;
 pub mod many;
 pub mod movement;
 pub mod number;

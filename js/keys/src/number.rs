@@ -1,5 +1,5 @@
 use crate::{error::ApiError, value::Value};
-use quorate_model::util;
+use quorate_model::{library, util};
 use serde::{Deserialize, Serialize};
 use std::ops::Deref;
 use tsify::Tsify;
@@ -55,6 +55,13 @@ pub struct Share {
 impl Share {
     pub(crate) fn of(keys: u64, all: u64) -> Self {
         Share { num: keys.to_string(), den: all.to_string(), approx: keys as f64 / all as f64 }
+    }
+}
+
+impl From<library::Share> for Share {
+    fn from(share: library::Share) -> Self {
+        let (num, den) = (share.numerator().to_string(), share.denominator().to_string());
+        Share { num, den, approx: share.fraction() }
     }
 }
 

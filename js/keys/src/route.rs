@@ -1,6 +1,6 @@
 //! The function `route`: the hashing schemes of load balancers and cache clients. They give each key one owner and no replicas.
 
-use crate::call::call_for_numbers;
+use crate::call::call_for_own_type;
 use crate::error::{ApiError, ErrorCode};
 use crate::hash::{HashValueInput, Key};
 use crate::number::Integer;
@@ -107,7 +107,7 @@ pub struct RouteOptions {
 /// ```
 #[cfg_attr(feature = "whole", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn route(options: Ts<RouteOptions>) -> Result<Vec<u32>, Ts<ApiError>> {
-    call_for_numbers(options, |options| options.owners())
+    call_for_own_type(options, |options| options.owners())
 }
 
 impl RouteOptions {

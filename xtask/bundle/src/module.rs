@@ -53,6 +53,7 @@ export type OfWebAssembly<Name extends string> = typeof globalThis extends { Web
             "= ArrayBuffer | ArrayBufferView | OfWebAssembly<\"Module\">;",
         ),
         (": WebAssembly.Memory;", ": OfWebAssembly<\"Memory\">;"),
+        ("    [Symbol.dispose](): void;\n", ""),
         (": WebAssembly.Table;", ": OfWebAssembly<\"Table\">;"),
     ];
     replacements.iter().fold(types.to_owned(), |types, (old, new)| types.replace(old, new)) + IF_DECLARED
