@@ -10,7 +10,7 @@ const HashRing = require("hashring");
 const ConsistentHash = require("consistent-hash");
 
 const site = pathToFileURL(`${process.argv[2]}/`);
-const { default: init, owners, movement } = await import(new URL("quorate.js", site));
+const { default: init, buildRing, owners, movement } = await import(new URL("quorate.js", site));
 await init({ module_or_path: await readFile(new URL("quorate_bg.wasm", site)) });
 
 const NODES = [10, 100, 1000];
@@ -78,6 +78,17 @@ for (const nodes of NODES) {
   measure("lookup, keys in a list", nodes, keys.length, {
     quorate: () => owners({ ...ours.ring(ids, CASSANDRA), keys }),
     "consistent-hash": () => keys.forEach((key) => other.get(key)),
+  });
+  const kept = buildRing({ ...ours.ring(ids, CASSANDRA), rf: COPIES });
+  measure("lookup, one key per call", nodes, keys.length, {
+    quorate: () => keys.forEach((key) => kept.owner(key)),
+    hashring: () => keys.forEach((key) => ring.get(key)),
+    "consistent-hash": () => keys.forEach((key) => other.get(key)),
+  });
+  measure("walk, one key per call", nodes, keys.length, {
+    quorate: () => keys.forEach((key) => kept.replicas(key)),
+    hashring: () => keys.forEach((key) => ring.range(key, COPIES)),
+    "consistent-hash": () => keys.forEach((key) => other.get(key, COPIES)),
   });
   if (nodes !== 100) continue;
 

@@ -6,6 +6,7 @@ import { start } from "./measure.mjs";
 /** What has no size, and why. */
 const WITHOUT_SIZE = [
   { names: /^function (default|initSync)$/, reason: "It loads the module." },
+  { names: /^function Ring$/, reason: "It is the class of what `buildRing` returns." },
   { names: /^function (version|systems)$/, reason: "It takes no input." },
   { names: /^picture (auto|shown)$/, reason: "It chooses one of the other pictures." },
   { names: /^picture clocks$/, reason: "Each story has a fixed number of steps, and the settings only move them." },

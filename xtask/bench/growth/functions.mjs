@@ -69,6 +69,9 @@ export const FUNCTIONS = [
   ...["kafka", "hdfs", "awareness"].map((placement) =>
     call(`assign: ${placement}`, 2_000, "partitions", (partitions) => [{ placement, nodes: nodes(30), rf: 3, partitions }])),
   call("survive", 100, "nodes", (n) => [`v=1&s=cassandra-racks&nodes=${n}`, { down: ["r1"] }]),
+  call("survive: nodes", 100, "nodes", (n) =>
+    [{ nodes: list(n, (at) => ({ id: `n${at}`, rack: `r${at % 3}` })), placement: "nts", rf: 3 }, { down: ["r1"] }]),
+  call("buildRing", 100, "nodes", (n) => [{ nodes: list(n, (at) => ({ id: `n${at}` })), vnodes: 256, rf: 3 }]),
   call("breakers", 30, "nodes", (n) => [`v=1&s=cassandra-racks&nodes=${n}`, { size: 2 }]),
   call("levels", 100, "replicas", (rf) => [{ rf, read: "quorum", write: "quorum" }]),
   call("quorum", 10, "replicas", (n) => [{ n, w: n / 2 + 1, r: n / 2, p: 0.01 }]),

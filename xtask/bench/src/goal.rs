@@ -33,9 +33,11 @@ impl fmt::Display for Goal {
 pub(crate) fn find(place: &str, what: &str, peer: &str, nodes: u32) -> Option<Goal> {
     let times = match (place, what, peer) {
         (NATIVE, "lookup", "hashring") => 3.0,
+        (NATIVE, "lookup", _) => 2.0,
         (NATIVE, "walk", "consistent_hash") => 5.0,
         (NATIVE, "diff", "hashring") if nodes == 100 => 500.0,
         (NODE, "build" | "lookup" | "walk", "hashring") => 40.0,
+        (NODE, "lookup, one key per call", _) => 1.0,
         (.., "plain JavaScript") if what.starts_with("one point") => 10.0,
         (.., "plain JavaScript") if what.starts_with("per point") => 500.0,
         _ => return None,

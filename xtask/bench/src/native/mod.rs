@@ -45,6 +45,7 @@ fn cases(nodes: u32, keys: &[String]) -> Outcome<[Case; 4]> {
     let (quorate_after, hashring_after, consistent_after) =
         (quorate.joined(), Hashring::build(nodes + 1), ConsistentHash::build(nodes + 1));
     let (pingora, ranged) = (Pingora::build(nodes), ConsistentHashRing::build(nodes));
+    let placement = quorate.placement();
     let ranged_after = ranged.joined();
     check_moved(
         nodes,
@@ -61,7 +62,7 @@ fn cases(nodes: u32, keys: &[String]) -> Outcome<[Case; 4]> {
             "build",
             1,
             vec![
-                Contestant::new("quorate", || Quorate::build(nodes).len()),
+                Contestant::new("quorate", || Quorate::build(nodes).lookup(&keys[..1])),
                 Contestant::new("hashring", || Hashring::build(nodes).len()),
                 Contestant::new("consistent_hash", || ConsistentHash::build(nodes).len()),
                 Contestant::new("pingora-ketama", || Pingora::build(nodes).lookup(&keys[..1])),
@@ -82,7 +83,7 @@ fn cases(nodes: u32, keys: &[String]) -> Outcome<[Case; 4]> {
             "walk",
             KEYS,
             vec![
-                Contestant::new("quorate", || quorate.walk(keys)),
+                Contestant::new("quorate", || Quorate::walk(&placement, keys)),
                 Contestant::new("consistent_hash", || consistent.walk(keys)),
                 Contestant::new("pingora-ketama", || pingora.walk(keys)),
             ],

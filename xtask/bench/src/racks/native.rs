@@ -1,5 +1,6 @@
 //! Native benchmarks of our algorithms against the naive baseline.
 
+use quorate_core::{Cluster, Error, HashFn, Node, Partitions, Placement, Ring, Strategy};
 use quorate_figures::{
     catalog::{Drawing, Picture, render},
     picture::Palette,
@@ -7,15 +8,10 @@ use quorate_figures::{
 };
 use quorate_model::{
     fault_tolerance::{Breaking, Counted, Grain},
-    placement::{
-        Awareness, Copies, Copysets, HdfsDefault, HdfsWriter, KafkaAdminUtils, KafkaStart, KraftStriped,
-        NetworkTopology, PlacementError, Spread, Table, UniformRandom,
-    },
     quorum::{Level, Operation},
     results::{Health, Racks, Run},
     scenario::{Edit, Scenario, parse},
-    topology::{Member, Topology},
-    util::{NodeId, RackId, Unit},
+    util::{RackId, Unit},
 };
 use xtask::failure::{Failure, Outcome};
 
@@ -145,48 +141,32 @@ fn frame() -> Outcome<Case> {
     Ok(case("draw, 10,000 partitions", 12, vec![Contestant::new("quorate", draw)]))
 }
 
-/// Benchmarks replica placement, both for the ranges of a ring and for numbered partitions.
+/// Benchmarks replica placement through the public API, for the ranges of a ring and for numbered partitions.
 fn placements() -> Outcome<Vec<Case>> {
-    let run = run(THREE_HUNDRED)?;
-    let placed = racks(&run)?.layout();
-    let nts = NetworkTopology { ring: run.ring() };
-    let topology = thousand();
-    let kafka = KafkaAdminUtils { partitions: MANY, first_partition: 0, start: KafkaStart::Fixed(0) };
-    let kraft = KraftStriped { partitions: MANY, seed: Some(1) };
-    let copysets = Copysets { partitions: MANY, scatter_width: 4, seed: 1 };
-    let (spread, awareness) = (Spread { partitions: MANY }, Awareness { shards: MANY });
-    let random = UniformRandom { partitions: MANY, seed: 1 };
-    let hdfs = HdfsDefault { blocks: MANY, writer: HdfsWriter::InTurn, seed: 1 };
+    let refused = |error: Error| Failure::new(error.to_string());
+    let ring = Ring::builder().build(&in_racks(300, 15).map_err(refused)?).map_err(refused)?;
+    let thousand = in_racks(1_000, 20).map_err(refused)?;
+    let fixed = Partitions::fixed(&thousand, MANY, HashFn::Murmur2).map_err(refused)?;
     Ok(vec![
-        placing("place, nts", placed.topology(), |on, copies| nts.place(on, copies))?,
-        placing("place, kafka", &topology, |on, copies| kafka.place(on, copies))?,
-        placing("place, kraft", &topology, |on, copies| kraft.place(on, copies))?,
-        placing("place, spread", &topology, |on, copies| spread.place(on, copies))?,
-        placing("place, random", &topology, |on, copies| random.place(on, copies))?,
-        placing("place, copysets", &topology, |on, copies| copysets.place(on, copies))?,
-        placing("place, hdfs", &topology, |on, copies| hdfs.place(on, copies))?,
-        placing("place, awareness", &topology, |on, copies| awareness.place(on, copies))?,
+        placing("place, nts", || Placement::new(&ring, Strategy::NetworkTopology, 3))?,
+        placing("place, kafka", || Placement::new(&fixed, Strategy::KafkaZooKeeper, 3))?,
+        placing("place, kraft", || Placement::builder(&fixed, Strategy::Kafka, 3).seed(1).build())?,
+        placing("place, hdfs", || Placement::new(&fixed, Strategy::Hdfs, 3))?,
+        placing("place, awareness", || Placement::new(&fixed, Strategy::Elasticsearch, 3))?,
     ])
 }
 
-fn placing(
-    what: &str,
-    topology: &Topology,
-    place: impl Fn(&Topology, &Copies) -> Result<Table, PlacementError>,
-) -> Outcome<Case> {
-    let place = || place(topology, &Copies::Each(3));
-    place().map_err(|refused| Failure::new(format!("{what}: {refused}")))?;
-    let sum = || place().map_or(0, |table| table.iter().flatten().map(|node| u64::from(*node)).sum());
-    Ok(case(what, topology.len() as u32, vec![Contestant::new("quorate", sum)]))
+fn placing(what: &str, place: impl Fn() -> Result<Placement, Error>) -> Outcome<Case> {
+    let placed = place().map_err(|refused| Failure::new(format!("{what}: {refused}")))?;
+    let count_replicas = |placement: Placement| {
+        placement.partitions().map(|partition| partition.replicas().len() as u64).sum()
+    };
+    let work = || place().map_or(0, count_replicas);
+    Ok(case(what, placed.cluster().nodes().len() as u32, vec![Contestant::new("quorate", work)]))
 }
 
-/// A thousand nodes in twenty racks.
-fn thousand() -> Topology {
-    let mut topology = Topology::new();
-    let dc = topology.dc("d1");
-    for number in 0..1_000 {
-        let rack = topology.rack(dc, Some(&format!("r{}", number % 20)));
-        topology.push(Member { id: NodeId(number), rack, weight: 100, is_fenced: false });
-    }
-    topology
+fn in_racks(nodes: u32, racks: u32) -> Result<Cluster, Error> {
+    Cluster::new(
+        (0..nodes).map(|number| Node::new(format!("n{number}")).rack(format!("r{}", number % racks))),
+    )
 }
