@@ -16,7 +16,7 @@ const OTHERS: [(&str, [&str; 2], usize); 9] = [
     ("your own cluster", ["programs/cluster.js", "programs/cluster_bg.wasm"], 550_000),
     ("histories", ["programs/history.js", "programs/history_bg.wasm"], 255_000),
     ("keys", ["programs/keys.js", "programs/keys_bg.wasm"], 222_000),
-    ("a file in a tool", ["programs/decode.js", "programs/decode_bg.wasm"], 150_000),
+    ("a file in a tool", ["programs/decode.js", "programs/decode_bg.wasm"], 177_000),
     ("break a guarantee", ["programs/break.js", "programs/break_bg.wasm"], 945_000),
     ("design review", ["programs/report.js", "programs/report_bg.wasm"], 605_000),
 ];

@@ -44,6 +44,9 @@ pub const WIDGET_PARTS: &[&str] = &[
     "asking",
 ];
 
+/// Large parts that few readers need. They get files of their own, so that no other visit pays for them.
+pub const RARE_PARTS: &[&str] = &["key_file"];
+
 /// All views but the ring need the other settings and examples.
 const PAGE: &[&str] = &["playground", "vocabulary"];
 const WIDGET: &[&str] = &["widget", "vocabulary"];
@@ -72,7 +75,7 @@ pub const VISITS: &[Visit] = &[
     page("ring page", &[&["playground", "ring"]], 6.0, 570),
     page("ring page with its drawer", &[&["playground", "ring", "drawer"]], 1.0, 750),
     page("ring page with dialogs", &[PAGE, &["ring", "drawer", "dialogs"]], 0.5, 1_700),
-    page("ring page with a file of keys", &[PAGE, &["ring", "drawer", "dialogs", "key_file"]], 0.1, 1_850),
+    page("ring page with a file of keys", &[PAGE, &["ring", "drawer", "dialogs", "key_file"]], 0.0, 1_820),
     page("timeline link", &[TIMELINE], 16.0, 1_490),
     page("timeline page without the stage", &[PAGE, &["timeline", "diagrams"]], 3.0, 1_480),
     page("Raft link", &[PAGE, &["consensus", "stage"]], 6.0, 1_755),

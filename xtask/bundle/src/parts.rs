@@ -10,7 +10,7 @@ use wasm_bindgen_cli_support::Bindgen;
 use wasm_split_cli_support::{Options, transform};
 use xtask::failure::{Failure, Outcome, write};
 use xtask::parts::{self, SPLITTER_SCRIPT, Table};
-use xtask::visits::{VISITS, Visit};
+use xtask::visits::{RARE_PARTS, VISITS, Visit};
 
 use crate::merge::{Piece, merged};
 use crate::plan::{self, Need};
@@ -27,6 +27,12 @@ struct Module {
     bytes: Vec<u8>,
     /// The parts that need it.
     parts: BTreeSet<String>,
+}
+
+impl Module {
+    fn is_rare(&self) -> bool {
+        self.parts.iter().all(|part| RARE_PARTS.contains(&part.as_str()))
+    }
 }
 
 fn cannot(what: &str, path: &Path, error: &dyn std::fmt::Display) -> Failure {
@@ -46,7 +52,9 @@ fn take(file: &Path) -> Outcome<Vec<u8>> {
 
 /// Writes the main program with its script, the files of the parts, and their table. `xtask/src/parts.rs` adds the code that loads them.
 pub(crate) fn write_parts(wasm: &Path, site: &Path) -> Outcome {
-    let modules = split(wasm, site)?;
+    let mut modules = split(wasm, site)?;
+    modules.sort_by_key(Module::is_rare);
+    let first_rare = modules.partition_point(|module| !module.is_rare());
     let pieces = modules.iter().map(|module| Piece::read(&module.bytes)).collect::<Result<Vec<_>, _>>();
     let pieces = pieces.map_err(|error| cannot_split(wasm, &error))?;
     let needs: Vec<Need> = modules
@@ -59,7 +67,9 @@ pub(crate) fn write_parts(wasm: &Path, site: &Path) -> Outcome {
     let folder = site.join(parts::FOLDER);
     fs::create_dir_all(&folder).map_err(|error| cannot("create", &folder, &error))?;
     let mut table = Table::default();
-    for (number, members) in plan::files(&needs, &weights, FILES).iter().enumerate() {
+    let mut files = plan::files(&needs[..first_rare], &weights, FILES);
+    files.extend((first_rare..modules.len()).map(|module| vec![module]));
+    for (number, members) in files.iter().enumerate() {
         let file = merged(&members.iter().map(|&at| &pieces[at]).collect::<Vec<_>>());
         let file = file.map_err(|error| cannot_split(wasm, &error))?;
         write(
