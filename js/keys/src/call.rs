@@ -14,7 +14,7 @@ use wasm_bindgen::prelude::*;
 #[wasm_bindgen(module = "/src/front.js")]
 extern "C" {
     fn copied(options: &JsValue, longest: u32, room: usize, packs_keys: bool) -> SafeCopy;
-    fn thrown(fields: &JsValue) -> JsValue;
+    fn thrown(fields: &JsValue, message: &str) -> JsValue;
     /// Writes a usual key as UTF-8, and returns its length. Any other value gives -1.
     #[wasm_bindgen(js_name = writtenKey)]
     pub fn written_key(key: &JsValue, bytes: &mut [u8]) -> i32;
@@ -116,7 +116,7 @@ pub fn answer<A: Tsify + Serialize>(result: Result<A, ApiError>) -> Answer<A> {
 }
 
 pub fn to_throw(error: &ApiError) -> Ts<ApiError> {
-    Ts::new_unchecked(thrown(&written(error).into()))
+    Ts::new_unchecked(thrown(&written(error).into(), &error.message))
 }
 
 fn written<T: Tsify + Serialize>(answer: &T) -> Ts<T> {

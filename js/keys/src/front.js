@@ -194,13 +194,14 @@ export function writtenKey(key, bytes) {
 
 /**
  * An `Error` with the fields of an `ApiError`. All are enumerable, also `message`.
- * @param {{ message: string }} fields
+ * @param {object} fields
+ * @param {string} message
  */
-export function thrown(fields) {
+export function thrown(fields, message) {
   const error = new Error(), frames = (error.stack ?? "").replace(/^Error\n/, "").split("\n");
   // The caller's frames come after those of the module's own code.
   const callers = frames.slice(frames.findLastIndex((frame) => frame.includes("wasm-function")) + 1);
   const hidden = (/** @type {unknown} */ value) => ({ value, writable: true, configurable: true });
-  const stack = [`QuorateError: ${fields.message}`, ...callers].join("\n");
+  const stack = [`QuorateError: ${message}`, ...callers].join("\n");
   return Object.assign(Object.defineProperties(error, { name: hidden("QuorateError"), stack: hidden(stack) }), fields);
 }

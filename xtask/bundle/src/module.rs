@@ -25,7 +25,13 @@ fn with_imports(script: &str, snippets: &Path) -> Outcome<String> {
         let imported = read(&snippets.join(path.trim_end_matches(['\'', ';', '\n'])))?;
         Ok(imported.replace("\nexport function", "\nfunction"))
     };
-    script.split_inclusive('\n').map(inlined).collect()
+    let whole: String = script.split_inclusive('\n').map(inlined).collect::<Outcome<_>>()?;
+    if whole.contains("./snippets/") {
+        // wasm-bindgen hands such a function to WebAssembly as a whole module, which can't be inlined.
+        return Err(Failure::new("a function of front.js takes and returns only JavaScript values")
+            .or_next("give it a parameter that needs a conversion, such as a string"));
+    }
+    Ok(whole)
 }
 
 /// Makes each function say what is wrong if it is called before `init`.
