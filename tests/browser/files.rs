@@ -6,8 +6,7 @@ use xtask::serve::server::Site;
 
 use crate::tool::{paste, settle};
 
-const HISTORY: &str = "process,type,f,key,value\nZoë,invoke,write,Köln,1\nZoë,ok,write,Köln,1\n\
-    Jürgen,invoke,read,Köln,\nJürgen,ok,read,Köln,2\n";
+const HISTORY: &str = "client,action,value,start,end\nZoë,write,1,0,1\nZoë,write,2,2,3\nJürgen,read,1,4,5\n";
 
 fn windows_1252(text: &str) -> Vec<u8> {
     text.chars().map(|letter| u8::try_from(letter).expect("a letter of Latin-1")).collect()

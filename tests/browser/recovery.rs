@@ -4,15 +4,14 @@ use quorate_tests::webdriver::Outcome;
 
 use crate::{link::allow_clipboard, reader::Reader, share::PREVIEW, text::editing};
 
-/// A script that clicks a button while the browser refuses to create the next SVG element. Yew then panics, as it would if the
-/// browser ran out of memory.
+/// A script after which the browser refuses to create the next SVG element. Yew then panics, as it would if the browser ran out of
+/// memory.
+pub(crate) const REFUSE_ONE_ELEMENT: &str = "const create = Document.prototype.createElementNS; \
+    Document.prototype.createElementNS = () => { \
+      Document.prototype.createElementNS = create; throw new Error('refused by the test'); }";
+
 pub(crate) fn click_and_panic(button: &str) -> String {
-    format!(
-        "const create = Document.prototype.createElementNS; \
-         Document.prototype.createElementNS = () => {{ \
-           Document.prototype.createElementNS = create; throw new Error('refused by the test'); }}; \
-         {button}.click()"
-    )
+    format!("{REFUSE_ONE_ELEMENT}; {button}.click()")
 }
 
 const ADD: &str = "document.querySelector('.actions button')";

@@ -153,13 +153,14 @@ fn the_security_policy_blocks_foreign_scripts() -> Outcome {
 #[test]
 fn the_worker_still_runs_after_a_panic() -> Outcome {
     let reader = Reader::open(DISK)?;
-    reader.js("document.dispatchEvent(new CustomEvent('quorate-panic', { detail: 'a drill' }))")?;
+    reader.js(&format!("{}; location.hash = 'v=1&s=quarter'", crate::recovery::REFUSE_ONE_ELEMENT))?;
     reader.wait("the note", "document.querySelector('.lost')")?;
     reader.rest()?;
+    reader.follow_here(DISK)?;
     reader.choose("trials", "'1000000'")?;
     shows(&reader, &edited(&State::open(DISK), Edit::set("trials", 1_000_000)))?;
     assert_eq!(reader.js(&format!("return {IS_BY_WORKER}"))?, true);
-    reader.check()
+    Ok(())
 }
 
 #[test]

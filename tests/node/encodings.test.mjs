@@ -17,7 +17,7 @@ const FILES = [
   ["a scenario", ["run"], '# „groß“\nreplication: leader\nnodes: Köln, Tromsø\nat 2 ms Jürgen writes price = "12 €"\nat 3 ms Köln crashes\n', /Jürgen[^]*12 €/],
   ["a configuration", ["ask"], "# Für £5 in Zürich\nacks=all\nmin.insync.replicas=zwölf\ndefault.replication.factor=3\n", /zwölf/],
   ["a cluster's output", ["cluster", "--off", "Malmö"], `Datacenter: Süd\n${["Malmö", "Århus", "Genève"].map((rack, at) => `UN 10.0.0.${at} 1 GiB 16 100.0% abcdef-${at} ${rack}\n`).join("")}`, /Malmö/],
-  ["a history", ["check"], "process,type,f,key,value\nZoë,invoke,write,Köln,1\nZoë,ok,write,Köln,1\nJürgen,invoke,read,Köln,\nJürgen,ok,read,Köln,2\n", /Jürgen|Köln/],
+  ["a history", ["check"], "client,action,value,start,end\nZoë,write,1,0,1\nZoë,write,2,2,3\nJürgen,read,1,4,5\n", /Jürgen/],
 ];
 
 for (const [what, words, text, ownWords] of FILES) {
