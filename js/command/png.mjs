@@ -12,7 +12,7 @@ export async function library() {
   try {
     return (await import("sharp")).default;
   } catch {
-    throw new Refusal("A PNG needs the package sharp, and Node.js 20.9 or later. Install it with: npm install --include=optional sharp");
+    throw new Refusal("A PNG needs the package sharp. Install it with: npm install --include=optional sharp");
   }
 }
 

@@ -219,8 +219,7 @@ impl Explanation {
             setups: headline
                 .table
                 .as_ref()
-                .map(|table| SetupResult::all(table, &headline.footings))
-                .unwrap_or_default(),
+                .map_or_default(|table| SetupResult::all(table, &headline.footings)),
             system: SystemEvidence::weakest(&headline.footings),
             changes: found.changes.iter().map(|it| proven(it.sentence.to_string(), &it.proof)).collect(),
             no_cure: (!found.no_cure.is_empty()).then(|| found.no_cure.to_string()),

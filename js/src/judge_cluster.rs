@@ -99,7 +99,7 @@ fn judge(text: &str, options: &JudgeClusterOptions) -> Result<ClusterJudgement, 
         return Ok(ClusterJudgement::new(judged, Vec::new()));
     }
     if clusters.is_empty() {
-        let second = problems.first().map(|it| format!("{} {}", it.message, it.hint)).unwrap_or_default();
+        let second = problems.first().map_or_default(|it| format!("{} {}", it.message, it.hint));
         let headline = "Can't tell: no cluster could be read".into();
         let judged = Judgement { survives: None, headline, second, advice: None, verdicts: Vec::new() };
         return Ok(ClusterJudgement::new(judged, problems));

@@ -80,10 +80,8 @@ fn read(text: &str, options: &ReadConfigOptions) -> Result<ConfigReading, ApiErr
     })?;
     let ConfigReport { file, size, assumed, refusal } =
         ConfigReport::read(&[], text, &SystemConfig::new(system), None);
-    let size = size
-        .filter(|it| *it != ClusterSize::USUAL)
-        .map(|it| it.address(file.chosen.system()))
-        .unwrap_or_default();
+    let size =
+        size.filter(|it| *it != ClusterSize::USUAL).map_or_default(|it| it.address(file.chosen.system()));
     let ([system, settings], model) = (file.chosen.address(), default_behaviour(true).id());
     let address = format!("v=1&s=crash-modes&modes=1&model={model}{size}&sys={system}&set={settings}");
     let address = if refusal.is_none() { address } else { EMPTY.into() };

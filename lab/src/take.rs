@@ -98,7 +98,7 @@ impl Take {
                 Outcome::Unknown => "unknown",
             };
             let (value, end) =
-                (value.as_deref().unwrap_or_default(), end_ms.map(|ms| ms.to_string()).unwrap_or_default());
+                (value.as_deref().unwrap_or_default(), end_ms.map_or_default(|ms| ms.to_string()));
             let _ = writeln!(csv, "{client},{action},{key},{value},{start_ms},{end},{outcome}");
         }
         let keys: BTreeSet<&String> =

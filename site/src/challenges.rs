@@ -40,7 +40,7 @@ pub(crate) struct Posed {
 pub(crate) fn all() -> Outcome<Vec<Posed>> {
     let posed = |case: Case| {
         let (reading, file) = (from_text(&case.text), format!("cases/challenges/{}.quorate", case.id()));
-        let error = reading.errors.first().map(|error| error.message.as_str()).unwrap_or_default();
+        let error = reading.errors.first().map_or_default(|error| error.message.as_str());
         let scenario = reading.scenario.ok_or_else(|| format!("{file}: {error}"))?;
         let both = scenario.narration().title.clone().zip(Terms::of(&scenario));
         let (title, terms) = both.ok_or_else(|| format!("{file}: it needs a title and a goal"))?;

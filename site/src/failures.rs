@@ -118,7 +118,7 @@ fn account(case: &Case, lessons: &[Lesson], challenges: &[Posed]) -> Outcome<Val
         Outcome::Ok(context! { address, goal, is_attack => posed.terms.allows_faults() })
     };
     let (failed, cured) = (scene(&case.text)?, scene(&case.cure())?);
-    let frames = failed.stage_with_causes().map(|stage| reel::frames(&stage)).unwrap_or_default();
+    let frames = failed.stage_with_causes().map_or_default(|stage| reel::frames(&stage));
     let still = |room| Ok(inline(failed.picture(room)?));
     let stills = reel::ROOMS.into_iter().filter(|_| frames.is_empty()).map(still);
     Ok(context! {

@@ -111,7 +111,7 @@ pub(crate) fn films() -> Outcome<Vec<File>> {
 pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
     let stage = stage()?;
     let [wide, narrow] = FILMS.map(|(name, room)| {
-        let (width, height) = shots(&stage, room).last().map(|fact| fact.picture.size()).unwrap_or_default();
+        let (width, height) = shots(&stage, room).last().map_or_default(|fact| fact.picture.size());
         context! { name, width => width as u32, height => height as u32 }
     });
     let told = stage.cues().iter().take(stage.row(stage.fact()).map_or(0, |row| row + 1));

@@ -106,7 +106,7 @@ fn every_edit_shows_its_effect_and_can_be_undone() -> Outcome {
         reader.press("undo")?;
         reader.shows(before)?;
     }
-    assert!(reader.find("button[name=undo]")?.property("disabled")? == true);
+    assert_eq!(reader.find("button[name=undo]")?.property("disabled")?, true);
     reader.press("redo")?;
     reader.shows(&five)?;
     reader.press("reset")?;

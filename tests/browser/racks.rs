@@ -118,7 +118,7 @@ fn pressing_a_node_rack_or_data_centre_toggles_its_power() -> Outcome {
     reader.press("all-on")?;
     state = edited(&state, Edit::set("down", "none"));
     shows(&reader, &state)?;
-    assert!(reader.find("button[name=all-on]")?.property("disabled")? == true);
+    assert_eq!(reader.find("button[name=all-on]")?.property("disabled")?, true);
     for (part, unit) in [("r1", rack(1)), ("n1", node(1)), ("d1", Unit::Dc(DcId(1)))] {
         state = pressed(&state, unit);
         tap(&reader, part)?;

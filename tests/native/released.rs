@@ -1,9 +1,4 @@
 //! The retired items of `quorate-core` still do what they did. `tests/compat/released-core.rs` only shows that they compile.
-#![expect(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    reason = "these are the tests of the retired items"
-)]
 
 use crate::scenario_at;
 use quorate_core::{

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import ts from "typescript";
+import { typeErrors } from "../../xtask/node/typescript.mjs";
 import { quorate, thrown } from "./quorate.mjs";
 
 const types = fileURLToPath(new URL("../../dist/module/quorate.d.ts", import.meta.url));
@@ -25,8 +25,8 @@ test("a call before init says what to do", async () => {
 test("the types suggest every system, and need no DOM", () => {
   const listed = /type SystemId =([^;]*);/.exec(readFileSync(types, "utf8"))[1].match(/[\w-]+/g);
   assert.deepEqual(listed, quorate.systems().map(({ id }) => id));
-  const program = ts.createProgram([types], { strict: true, noEmit: true, target: ts.ScriptTarget.ES2022, lib: ["lib.es2022.d.ts"], types: [] });
-  assert.deepEqual(ts.getPreEmitDiagnostics(program).map(({ messageText }) => messageText), []);
+  assert.deepEqual(typeErrors([types], ["--target", "es2022", "--lib", "es2022"]), []);
+  assert.deepEqual(typeErrors([types], ["--target", "esnext"]), []);
 });
 
 test("the README's pictures are what the module draws, each in less than 100 KB", () => {

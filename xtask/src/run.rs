@@ -41,7 +41,7 @@ impl Meter {
         self.0.load(Ordering::Relaxed) as f32 / 1_000.0
     }
 
-    fn wait(mut child: Child) -> io::Result<ExitStatus> {
+    fn wait(child: Child) -> io::Result<ExitStatus> {
         let ended = child.wait4()?;
         let ms = (ended.rusage.utime + ended.rusage.stime).as_millis();
         Meter::current().0.fetch_add(ms as u64, Ordering::Relaxed);

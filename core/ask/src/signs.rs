@@ -39,7 +39,7 @@ impl<'a> Reader<'a> {
         played: &'a Played,
     ) -> Self {
         let trace = played.trace();
-        let caveats = grounds.map(|grounds| grounds.caveats(&played.scenario, trace)).unwrap_or_default();
+        let caveats = grounds.map_or_default(|grounds| grounds.caveats(&played.scenario, trace));
         Reader { cast, script, played, trace, caveats }
     }
 

@@ -1,5 +1,4 @@
 //! Scenarios as text.
-#![expect(clippy::disallowed_types, reason = "`sentence` takes a retired verb")]
 
 use super::first_rows::first_rows;
 use alloc::string::String;

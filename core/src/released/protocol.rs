@@ -18,7 +18,6 @@ pub mod leader_follower {
         Message, MinFollowers, ReadConcern, Reads, Rejoin, Replace, Rules, Stage, Standbys, Store,
         Subscription, Waits,
     };
-    #[expect(clippy::disallowed_types, reason = "this is their only use")]
     pub use quorate_protocols::released::{Conduct, Setup};
 }
 

@@ -13,7 +13,6 @@ pub use quorate_model::scenario::{
     Verification, Vocabulary, latency, parse, parse_and_check_events,
 };
 
-#[expect(clippy::disallowed_types, reason = "this is their only use")]
 pub use quorate_model::released::{Edit, ScriptLine, Verb};
 
 /// The ready-made examples.

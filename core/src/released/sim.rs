@@ -6,7 +6,6 @@ pub use quorate_protocols::sim::{
     Route, Slots, World,
 };
 
-#[expect(clippy::disallowed_types, reason = "this is their only use")]
 pub use quorate_protocols::released::{Fault, Step};
 
 /// Round-trip times between AWS regions, zones and hosts in 2013, as Peter Bailis measured them.

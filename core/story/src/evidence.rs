@@ -203,7 +203,7 @@ impl Evidence<'_> {
 
     /// The answers from which a read got its result.
     pub fn deciding_answers(self, read: OpAt) -> Vec<Answer> {
-        self.trace.events_until_served(read).map(|events| self.answers(read, events)).unwrap_or_default()
+        self.trace.events_until_served(read).map_or_default(|events| self.answers(read, events))
     }
 
     /// The first answer of each replica to a read during the first `events` events. A replica answers twice if its digest differs.

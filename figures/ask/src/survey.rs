@@ -113,7 +113,7 @@ impl Survey {
 
     /// The row with the fewest failures, and the higher one in a tie. In a comparison, it is the first that differs.
     pub(crate) fn worst(&self) -> Option<Row> {
-        let columns = Some(self.columns()).filter(|_| self.is_listed())?;
+        let columns = self.is_listed().then(|| self.columns())?;
         let find = |row: Row| columns[row.column].answer(row.symptom)?.find.as_ref();
         let needs = |row: Row| find(row).map(|find| find.budget);
         let is_news = |row: &Row| {

@@ -32,7 +32,7 @@ pub fn system_starts() -> Vec<(&'static str, String)> {
             Protocol::Leader(_) | Protocol::Leaderless(_) => ("blank", "&show=time&do=1s.put.x.1&until=120s"),
         };
         let timeout =
-            SystemConfig::new(system).client_timeout().map(|it| format!("&timeout={it}")).unwrap_or_default();
+            SystemConfig::new(system).client_timeout().map_or_default(|it| format!("&timeout={it}"));
         (
             system.name,
             format!(

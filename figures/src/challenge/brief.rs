@@ -157,7 +157,7 @@ pub fn moves(challenge: &Challenge, design: &Scenario) -> String {
 /// A clause in lower case, without a full stop.
 pub fn foul(challenge: &Challenge, foul: &Foul) -> String {
     let (terms, budget) = (&challenge.terms, challenge.terms.budget.as_ref());
-    let allowed = budget.map(faults).unwrap_or_default();
+    let allowed = budget.map_or_default(faults);
     match foul {
         Foul::Locked(key) if key == key::SET => {
             "the system has a setting or a value that this challenge doesn’t offer".into()
@@ -176,7 +176,7 @@ pub fn foul(challenge: &Challenge, foul: &Foul) -> String {
         Foul::Events if budget.is_none() => "this challenge locks the events".into(),
         Foul::Events => format!("you have {allowed}, and the other events are locked"),
         Foul::TooManyFaults(count) => format!("that makes {count} faults, and you have {allowed}"),
-        Foul::OutsideTime => format!("a fault must come {}", budget.map(time).unwrap_or_default()),
+        Foul::OutsideTime => format!("a fault must come {}", budget.map_or_default(time)),
         Foul::TooLarge => {
             format!(
                 "a pause or a clock’s error can be at most {}",

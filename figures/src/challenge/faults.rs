@@ -38,7 +38,7 @@ pub(super) fn added(mut target: Target, budget: &Budget, scenario: &Scenario, pa
         let name = scenario.now().name(id);
         // A node's own menu has a power loss and an endless pause anyway.
         if has(FailureKind::Pause) && (is_about_all || budget.size_ns.is_some()) {
-            let length = budget.size_ns.map(|ns| format!(" for {}", span(ns))).unwrap_or_default();
+            let length = budget.size_ns.map_or_default(|ns| format!(" for {}", span(ns)));
             target.choices.push(adding(
                 format!("Pause {name}{length}"),
                 at_ns,

@@ -200,7 +200,7 @@ impl<'a> Words<'a> {
     }
 
     fn in_lane(&self, lane: usize, text: String) -> Sentence {
-        Sentence::from(self.lanes.get(lane).map(|name| format!("{name}:")).unwrap_or_default()).then(text)
+        Sentence::from(self.lanes.get(lane).map_or_default(|name| format!("{name}:"))).then(text)
     }
 
     /// Starts a sentence. Names such as "n1" and "x=1" keep their case.

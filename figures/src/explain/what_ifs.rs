@@ -151,7 +151,7 @@ impl Words<'_> {
             Proposal::Cure(key::SET, value) => {
                 let mut edits = self.scenario.retuning(what_if.lane, value);
                 let retuned = self.scenario.without_alternative().with_edits(&edits);
-                edits.extend(retuned.map(|it| it.edits_towards(&what_if.scenario)).unwrap_or_default());
+                edits.extend(retuned.map_or_default(|it| it.edits_towards(&what_if.scenario)));
                 return edits;
             }
             Proposal::Cure(..) if what_if.nature != Nature::Plain => {

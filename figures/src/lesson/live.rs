@@ -66,7 +66,7 @@ impl Tool for LiveFigure {
     }
 
     fn address(&self) -> String {
-        self.shown.as_ref().map(|shown| shown.figure.fields.text()).unwrap_or_default()
+        self.shown.as_ref().map_or_default(|shown| shown.figure.fields.text())
     }
 
     fn use_control(&mut self, name: &str, value: &str) -> Option<Command> {

@@ -174,7 +174,7 @@ pub fn diagram(scene: Scene<'_>, room: (f64, f64)) -> Diagram {
     let fact = first.rows.iter().find(|row| row.beat.weight == Weight::Fact);
     Diagram {
         size: layout.size,
-        title: fact.map(|row| sentence(scene.story, &row.beat).into()).unwrap_or_default(),
+        title: fact.map_or_default(|row| sentence(scene.story, &row.beat).into()),
         ground: Shared::new(ground),
         steps: drawings().flat_map(Drawing::steps).collect(),
         rows: first.rows.iter().cloned().zip(first.lines.iter().map(|line| line.y)).collect(),

@@ -113,7 +113,7 @@ pub(crate) fn words(names: Names<'_>, plain: Option<String>) -> String {
         Point::Overturned(rule, _) => format!("The corrected simulation {} here", harm(rule)),
         Point::Held(rule, _) => {
             let verdict = story.verdicts().iter().find(|it| it.rule == rule);
-            verdict.map(|it| it.sentence.trim_end_matches('.').into()).unwrap_or_default()
+            verdict.map_or_default(|it| it.sentence.trim_end_matches('.').into())
         }
         Point::Outvoted { lacks_entries: true, .. } => {
             format!("{plain}. Its log lacks entries")

@@ -132,7 +132,7 @@ impl Names<'_> {
     /// " for apple", if other keys have other leaders.
     pub(crate) fn group(self) -> String {
         let key = self.0.key.filter(|_| self.0.trace().groups.len() > 1);
-        key.map(|key| format!(" for {}", self.text(Some(key)))).unwrap_or_default()
+        key.map_or_default(|key| format!(" for {}", self.text(Some(key))))
     }
 
     /// The system's own word, such as "primary".

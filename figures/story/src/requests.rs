@@ -107,7 +107,7 @@ pub(crate) fn ending(names: Names<'_>, beat: &Beat, at: OpAt) -> String {
             format!("{} says “ok” to {}", names.actor(answer.from), about.unwrap_or(client))
         }
         (Some(answer), Some(end), about) => {
-            let about = about.map(|it| format!(" {it}")).unwrap_or_default();
+            let about = about.map_or_default(|it| format!(" {it}"));
             format!("{} answers{about}, and at {end} {client} {outcome}", names.actor(answer.from))
         }
         (.., Some(about)) => format!("For {about}, {client} {outcome}"),

@@ -169,7 +169,7 @@ fn plain(names: Names<'_>, beat: &Beat) -> String {
             // Terms decide which entries survive.
             let word =
                 story.played().term_word().filter(|_| matches!(story.fact.point, Point::Uncommitted { .. }));
-            let term = word.map(|word| format!(" in {word} {term}")).unwrap_or_default();
+            let term = word.map_or_default(|word| format!(" in {word} {term}"));
             format!(
                 "{} is elected{}{term} with {}",
                 names.actor(*node),
@@ -240,8 +240,7 @@ fn copies(names: Names<'_>, beat: &Beat) -> String {
     let [reaches, misses] = if *is_delayed { ["is stored on", "can’t reach"] } else { ["reaches", "not"] };
     let (first, later) = staggered(beat, if reached.is_empty() { missed } else { reached });
     let joint = if reached.is_empty() { "nor" } else { "and" };
-    let later =
-        later.map(|(nodes, time)| format!(", {joint} {} {time}", names.others(&nodes))).unwrap_or_default();
+    let later = later.map_or_default(|(nodes, time)| format!(", {joint} {} {time}", names.others(&nodes)));
     match (reached.is_empty(), missed.is_empty()) {
         (true, _) => {
             format!("{write} can’t reach {}{later}", names.others(&first))

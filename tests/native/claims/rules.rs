@@ -45,9 +45,9 @@ fn cures(text: &str) -> Vec<String> {
         assert_eq!(can_be_typed(&lines(text), &scenario(text), cure), Ok(()));
         let chosen = cure.choice.edits.iter().try_fold(scenario(text), |next, edit| next.with_edit(edit));
         let shown = chosen.map(|it| it.alternative_scenario().unwrap_or(it)).expect("its edits work");
-        assert!(
-            (shown.now(), shown.modes(), shown.experiment())
-                == (cure.proof.now(), cure.proof.modes(), cure.proof.experiment())
+        assert_eq!(
+            (shown.now(), shown.modes(), shown.experiment()),
+            (cure.proof.now(), cure.proof.modes(), cure.proof.experiment())
         );
     }
     all.iter().map(|cure| plain(&cure.choice.label)).collect()

@@ -77,7 +77,7 @@ fn random_cluster(database: Database, seed: u64, is_healthy: bool) -> Cluster {
     }
     cluster.datasets = vec![Dataset {
         name: "orders".into(),
-        min_in_sync: Some(1 + random.below(3)).filter(|_| database != Database::MongoDb),
+        min_in_sync: (database != Database::MongoDb).then_some(1 + random.below(3)),
         partitions,
         ..Dataset::default()
     }];

@@ -28,7 +28,7 @@ pub(super) fn judged(text: &str, off: &[&str]) -> Judgement {
 }
 
 fn advice(text: &str) -> String {
-    judged(text, &[]).advice.map(|(what, why)| format!("{what} {why}")).unwrap_or_default()
+    judged(text, &[]).advice.map_or_default(|(what, why)| format!("{what} {why}"))
 }
 
 const GHOST: &str = "0123456789012345678901234567890123456789 :0@0 master,fail,noaddr - 0 0 1 disconnected\n";

@@ -137,8 +137,7 @@ fn the_table_of_the_accuracy_page_comes_from_the_recordings() {
     const DISCARDED: &str = "Both shares leave out three takes that differed about lost writes, and that we discarded because \
         the machine was overloaded. Two were of PostgreSQL and one of MongoDB. With them, two more stories would differ.";
     // The stories of etcd spell out its settings, and name no system.
-    let systems =
-        || all().map(|system| (system.name, stories_of(Some(system).filter(|_| system.id != "etcd"))));
+    let systems = || all().map(|system| (system.name, stories_of((system.id != "etcd").then_some(system))));
     let mut table = String::from(HEAD);
     table.extend(
         systems().filter(|(_, stories)| !stories.is_empty()).map(|(name, stories)| row(name, &stories)),

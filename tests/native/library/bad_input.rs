@@ -153,7 +153,7 @@ proptest! {
 #[test]
 fn a_refusal_says_what_is_allowed() -> Result<(), Error> {
     fn message<T>(result: Result<T, Error>) -> String {
-        result.err().map(|error| error.to_string()).unwrap_or_default()
+        result.err().map_or_default(|error| error.to_string())
     }
     let cluster = Cluster::new(["a", "b"])?;
     let ring = Ring::builder().build(&cluster)?;

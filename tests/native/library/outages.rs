@@ -25,7 +25,7 @@ fn a_quorum_counts_the_replicas_of_all_data_centres() -> Result<(), Error> {
 #[test]
 fn a_rack_that_two_data_centres_have_needs_its_data_centre() -> Result<(), Error> {
     let cluster = two_cities()?;
-    let refusal = |outage: Result<_, Error>| outage.err().map(|error| error.to_string()).unwrap_or_default();
+    let refusal = |outage: Result<_, Error>| outage.err().map_or_default(|error| error.to_string());
     assert_eq!(refusal(cluster.outage().rack("r1")), "several data centres have a rack \"r1\": use rack_in");
     assert_eq!(refusal(cluster.outage().rack("r9")), "there is no rack \"r9\": the cluster has r0, r1, r2");
     assert_eq!(names(cluster.outage().rack_in("paris", "r1")?.nodes()), ["paris1", "paris4"]);

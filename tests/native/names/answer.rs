@@ -105,6 +105,6 @@ fn outcome(trace: &Trace, op: &Operation) -> String {
         }
         (_, outcome) => format!(" {outcome:?}").to_lowercase(),
     };
-    let node = op.answered_by.map(|node| format!(" {}", trace.actor(node))).unwrap_or_default();
+    let node = op.answered_by.map_or_default(|node| format!(" {}", trace.actor(node)));
     format!("{} {}{result}{node}", format!("{:?}", op.kind).to_lowercase(), trace.texts.get(op.key))
 }

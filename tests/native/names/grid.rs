@@ -174,11 +174,7 @@ fn the_grid_of_first_texts_is_as_it_was_last_read() {
     }
     if let Some(file) = file {
         let line = |cell: &Cell| {
-            cell.answer
-                .footing
-                .as_ref()
-                .map(quorate_model::real_systems::Footing::sentence)
-                .unwrap_or_default()
+            cell.answer.footing.as_ref().map_or_default(quorate_model::real_systems::Footing::sentence)
         };
         fs::write(
             file,

@@ -85,9 +85,8 @@ fn judge(view: &'static View, scenario: &Scenario, percent: u64) -> Vec<String> 
 /// The edits that a reader finds in the sentence and in the picture, and settings with other values.
 fn edits(view: &'static View, results: &Results, other: &Scenario) -> [Vec<Vec<Edit>>; 2] {
     let scenario = results.run.scenario();
-    let targets = catalog::board(view.pane)
-        .map(|board| (board.draw)(results, 840.0.into(), true).targets)
-        .unwrap_or_default();
+    let targets =
+        catalog::board(view.pane).map_or_default(|board| (board.draw)(results, 840.0.into(), true).targets);
     let listed = (view.bar)(results).into_iter().flat_map(|item| match item {
         BarItem::List { choices, .. } => choices,
         _ => Vec::new(),

@@ -13,7 +13,7 @@ const TIMEOUT: Duration = Duration::from_mins(5);
 
 /// Sends a command and returns the `value` of the response.
 pub(super) fn call(port: u16, method: &str, path: &str, body: Option<&Value>) -> Outcome<Value> {
-    let body = body.map(Value::to_string).unwrap_or_default();
+    let body = body.map_or_default(Value::to_string);
     let mut stream = TcpStream::connect(("127.0.0.1", port))?;
     stream.set_read_timeout(Some(TIMEOUT))?;
     write!(

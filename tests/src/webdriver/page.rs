@@ -176,7 +176,7 @@ impl Page {
                  node => node.target.join(' ') + ' ' + node.html.slice(0, 120))].join(' | ')))",
         )?;
         let line = |fault: &Value| fault.as_str().map(str::to_owned);
-        Ok(found.as_array().map(|faults| faults.iter().filter_map(line).collect()).unwrap_or_default())
+        Ok(found.as_array().map_or_default(|faults| faults.iter().filter_map(line).collect()))
     }
 }
 

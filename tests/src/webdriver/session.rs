@@ -232,7 +232,7 @@ impl Session {
             let word = |name: &str| entry[name].as_str().unwrap_or_default().to_owned();
             format!("{} {}", word("level"), word("message"))
         };
-        Ok(log.as_array().map(|entries| entries.iter().map(line).collect()).unwrap_or_default())
+        Ok(log.as_array().map_or_default(|entries| entries.iter().map(line).collect()))
     }
 
     /// Saves the visible part of the page as a PNG file.

@@ -91,6 +91,6 @@ fn doc() -> Outcome {
 }
 
 fn no_std() -> Outcome {
-    cargo("check -p quorate-core --no-default-features --target wasm32v1-none").go()?;
-    cargo("check -p quorate-core -p quorate-story --target wasm32v1-none").go()
+    cargo("check -p quorate-core --no-default-features --target x86_64-unknown-none").go()?;
+    cargo("check -p quorate-core -p quorate-story --target x86_64-unknown-none").go()
 }

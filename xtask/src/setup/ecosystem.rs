@@ -25,8 +25,6 @@ const FROM_DEBIAN: [(&str, &str); 10] = [
 ];
 /// Debian doesn't have these.
 const FROM_CONDA_FORGE: [&str; 3] = ["geckodriver", "actionlint", "trunk"];
-/// Astro needs a newer Node.js than we do. If ours is older than this one, it comes from conda-forge too.
-const NODE: u32 = 24;
 
 /// Installs what is missing, and returns a `PATH` that has everything.
 pub(crate) fn ecosystem() -> Outcome<OsString> {
@@ -39,13 +37,10 @@ pub(crate) fn ecosystem() -> Outcome<OsString> {
     if !packages.is_empty() && can_install() {
         apt(&format!("apt-get install -y --no-install-recommends {}", packages.join(" ")))?;
     }
-    let is_node_old = super::npm::node_version() < Some(NODE);
-    let lacks_node = is_node_old && !own.join("bin/node").is_file();
-    if (lacks_node || FROM_CONDA_FORGE.into_iter().any(lacks)) && !lacks("micromamba") {
+    if FROM_CONDA_FORGE.into_iter().any(lacks) && !lacks("micromamba") {
         Run::new("micromamba", ["create", "-q", "-y", "-c", "conda-forge", "-p"])
             .args([&own])
             .args(FROM_CONDA_FORGE)
-            .args(is_node_old.then(|| format!("nodejs={NODE}")))
             .go()?;
     }
     let missing: Vec<&str> = FROM_DEBIAN

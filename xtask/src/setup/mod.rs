@@ -53,7 +53,7 @@ pub fn run_for_all(tasks: &[For]) -> Outcome {
     if lints {
         rust::components()?;
         // This target has no standard library, so building for it proves that core doesn't need one.
-        rust::target("wasm32v1-none")?;
+        rust::target("x86_64-unknown-none")?;
         rust::tool(&tools::cargo_deny())?;
     }
     Ok(())

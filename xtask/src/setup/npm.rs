@@ -7,7 +7,7 @@ use crate::failure::{Failure, Outcome, read, write};
 use crate::run::Run;
 
 /// The oldest Node.js that we support.
-const NODE: u32 = 20;
+const NODE: u32 = 26;
 
 /// Installs the packages in a folder's package-lock.json, if that file has changed since the last install. `flags` are for `npm ci`.
 pub(crate) fn packages(folder: &Path, flags: &[&str]) -> Outcome {
@@ -25,7 +25,7 @@ pub(crate) fn packages(folder: &Path, flags: &[&str]) -> Outcome {
 }
 
 /// The first number of the version of Node.js. `None` if it isn't installed.
-pub(super) fn node_version() -> Option<u32> {
+fn node_version() -> Option<u32> {
     let version = Run::new("node", ["--version"]).answer()?;
     version.trim_start_matches('v').split('.').next()?.parse().ok()
 }
@@ -37,7 +37,6 @@ pub(super) fn node() -> Outcome {
         return Ok(());
     }
     let found = version.map_or_else(|| "none".into(), |major| major.to_string());
-    Err(Failure::new(format!("Node.js {NODE} or newer is needed, found {found}")).or_next(
-        "install Node.js and npm (Debian: apt-get install nodejs npm; elsewhere: https://nodejs.org)",
-    ))
+    Err(Failure::new(format!("Node.js {NODE} or newer is needed, found {found}"))
+        .or_next("install Node.js and npm from https://nodejs.org"))
 }

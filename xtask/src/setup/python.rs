@@ -22,7 +22,7 @@ pub(crate) fn linters() -> Outcome<PathBuf> {
     }
     if !has_venv() {
         return Err(
-            Failure::new("there is no python3 with the module venv").or_next("install Python 3.11 or newer")
+            Failure::new("there is no python3 with the module venv").or_next("install Python 3.15 or newer")
         );
     }
     Run::new("python3", ["-m", "venv", "--clear"]).args([&folder]).go()?;

@@ -32,7 +32,7 @@ impl Off {
         names: &[&'n str],
     ) -> Result<Self, UnknownName<'n>> {
         let cluster_names = ClusterNames::new(cluster);
-        let voter_names = voters.map(Directory::of_members).unwrap_or_default();
+        let voter_names = voters.map_or_default(Directory::of_members);
 
         let mut failed_domains = Vec::new();
         let mut failed_voters = Vec::new();

@@ -26,7 +26,7 @@ impl Ranges {
     }
 
     fn bounds(&self, at: usize) -> Bounds {
-        [self.0[at].0.clone(), self.0.get(at + 1).map(|(start, _)| start.clone()).unwrap_or_default()]
+        [self.0[at].0.clone(), self.0.get(at + 1).map_or_default(|(start, _)| start.clone())]
     }
 
     /// Splits the range with the most keys between its two middle ones. `keys` are sorted.

@@ -566,8 +566,8 @@ fn copied(before: &PartitionLayout, now: &PartitionLayout) -> Option<Share> {
             }
         }
         _ if before.table.len() == now.table.len() => {
-            for at in 0..now.table.len() {
-                copied = copied + now.weights[at].times(new_on(&before.table, at, at));
+            for (at, weight) in now.weights.iter().enumerate().take(now.table.len()) {
+                copied = copied + weight.times(new_on(&before.table, at, at));
             }
         }
         _ => return None,

@@ -43,7 +43,7 @@ pub const fn budget_name(budget: Budget) -> Option<&'static str> {
 
 /// The whole line.
 pub fn never_line(Never { symptom, within }: Never) -> String {
-    let budget = budget_name(within).map(|name| format!(" with {name}")).unwrap_or_default();
+    let budget = budget_name(within).map_or_default(|name| format!(" with {name}"));
     format!("expect never {}{budget}", symptom_name(symptom))
 }
 

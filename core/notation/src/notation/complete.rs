@@ -116,8 +116,7 @@ fn values(name: &str, systems: &[SystemConfig], cast: &Cast) -> Vec<(String, &'s
 fn of_event(rest: &str, cast: &Cast) -> Option<Completions> {
     let all = tokens(rest, 0).ok()?;
     let (_, next) = time_at(&all, 0).filter(|(_, next)| *next < all.len() || rest.ends_with(' '))?;
-    let typed: String =
-        all.get(next).map(|first| rest.chars().skip(first.column).collect()).unwrap_or_default();
+    let typed: String = all.get(next).map_or_default(|first| rest.chars().skip(first.column).collect());
     let ids = || {
         cast.ids()
             .filter(|id| "nc".contains(kind(id)))

@@ -196,12 +196,13 @@ fn read_item(
                 }
                 _ => (token.text.to_lowercase().replace('_', "-").replace('°', "deg"), at + 1),
             };
-        atoms.extend(Some(atom).filter(|_| {
-            !matches!(token.word.as_str(), "to" | "after")
-                || key == key::VERIFY
-                || text_position(key).is_some()
-                || VERBATIM.contains(&key)
-        }));
+        let is_kept = !matches!(token.word.as_str(), "to" | "after")
+            || key == key::VERIFY
+            || text_position(key).is_some()
+            || VERBATIM.contains(&key);
+        if is_kept {
+            atoms.push(atom);
+        }
         at = next;
     }
     if HAS_ALL.contains(&key) && atoms.first().is_none_or(|first| first != "all" && !is_id(first)) {

@@ -160,7 +160,7 @@ fn cells(line: &str, separator: u8) -> impl Iterator<Item = &str> {
 /// The separator that divides more than half of the rows into equally many columns.
 fn separator(rows: &[(u64, &str)]) -> Option<u8> {
     let (_, middle) = rows.get(rows.len() / 2)?;
-    [b'\t', b';', b','].into_iter().find(|sign| {
+    b"\t;,".iter().copied().find(|sign| {
         let columns = cells(middle, *sign).count();
         columns > 1
             && 2 * rows.iter().filter(|(_, it)| cells(it, *sign).count() == columns).count() > rows.len()

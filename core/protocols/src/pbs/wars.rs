@@ -193,7 +193,7 @@ impl Batch {
         // The write is committed by the w-th acknowledgement. One fresh replica among the first r responses is enough.
         let write_latency = row(&self.acked, w - 1);
         let (fresh_after, others) = self.visible_from.split_at_mut(TRIALS);
-        for visible_from in others.chunks_exact(TRIALS).take(r - 1) {
+        for visible_from in others.as_chunks::<TRIALS>().0.iter().take(r - 1) {
             for (earliest, other) in fresh_after.iter_mut().zip(visible_from) {
                 *earliest = if *other < *earliest { *other } else { *earliest };
             }

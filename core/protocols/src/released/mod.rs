@@ -1,6 +1,5 @@
 //! Retired items that methods of released types mention. They would be in `quorate-core`, but only this crate can give its types
 //! methods. Nothing of ours uses them.
-#![expect(clippy::disallowed_types, reason = "the retired items are defined here")]
 
 mod script;
 mod setup;

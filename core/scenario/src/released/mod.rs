@@ -2,7 +2,6 @@
 //! methods. Nothing of ours uses them.
 //!
 //! They know the events of release 1.3. A script that they return lacks all newer ones, and an [`Edit`] counts lines in the same way.
-#![expect(clippy::disallowed_types, reason = "the retired items are defined here")]
 
 mod edit;
 mod script;

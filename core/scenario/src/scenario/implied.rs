@@ -56,11 +56,11 @@ impl Scenario {
         let reset = self.with_edit(&choice(&self.setting(&key::of(key::SET, mode + 1))));
         let mut edits: Vec<Edit> = [choice(settings)].into();
         edits.extend(self.pinned().map(|key| Edit::set(key, self.setting(key))));
-        edits.extend(reset.map(|it| it.edits_towards(self)).unwrap_or_default());
+        edits.extend(reset.map_or_default(|it| it.edits_towards(self)));
         // The new settings may also ask for another cluster than the reader has written.
         let written = Fields::of(self);
         let is_written = |edit: &Edit| matches!(edit, Edit::Set(key, _) if written.get(key).is_some());
-        let changed = self.with_edits(&edits).map(|it| it.edits_towards(self)).unwrap_or_default();
+        let changed = self.with_edits(&edits).map_or_default(|it| it.edits_towards(self));
         edits.extend(changed.into_iter().filter(is_written));
         edits
     }

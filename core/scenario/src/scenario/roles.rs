@@ -16,9 +16,7 @@ impl Verb {
             | Verb::Delete(_, options)
             | Verb::Cas(_, _, _, options)
             | Verb::Increment(_, options)
-            | Verb::Insert(_, options) => {
-                options.coordinator.as_mut().map(Slots::of_node).unwrap_or_default()
-            }
+            | Verb::Insert(_, options) => options.coordinator.as_mut().map_or_default(Slots::of_node),
             Verb::Kill(Unit::Node(id))
             | Verb::Crash(Unit::Node(id))
             | Verb::Up(Unit::Node(id))

@@ -7,7 +7,6 @@
 //! let findings = at_once(async |pace| causes::investigate(&causes::TIMELINE, &scenario, pace).await);
 //! assert_eq!(findings.claims[0].fact.kind, FactKind::Lost);
 //! ```
-#![expect(clippy::disallowed_types, reason = "these items hold retired lines")]
 
 mod claim;
 mod fact;

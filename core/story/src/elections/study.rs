@@ -85,7 +85,7 @@ impl Study for Elections {
         let is_victory = |one: &&Candidacy| {
             one.won_ns.is_some_and(|won_ns| won_ns <= at_ns) && self.run().actor(one.server) == leader
         };
-        self.candidacies.iter().rfind(is_victory).map(|won| self.supporters(won)).unwrap_or_default()
+        self.candidacies.iter().rfind(is_victory).map_or_default(|won| self.supporters(won))
     }
 
     fn defeat(&self, which: Defeat) -> Option<Beat> {

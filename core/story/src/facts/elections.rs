@@ -21,7 +21,7 @@ pub(crate) fn found_in(played: &Played) -> Vec<Fact> {
 }
 
 pub(crate) fn unled_ns(played: &Played) -> u64 {
-    let outages = played.consensus().map(ConsensusRun::outages).unwrap_or_default();
+    let outages = played.consensus().map_or_default(ConsensusRun::outages);
     outages.iter().filter_map(|outage| Some(outage.end?.0 - outage.from_ns)).sum()
 }
 

@@ -238,7 +238,7 @@ fn sheet(options: &ClockOptions) -> Sheet {
     let (unit, mut rows) = (Unit::of(options), Vec::new());
     for Panel { title, steps, verdict, .. } in panels(options) {
         for step in steps {
-            let timestamp = step.timestamp.map(|timestamp| unit.timestamp(timestamp)).unwrap_or_default();
+            let timestamp = step.timestamp.map_or_default(|timestamp| unit.timestamp(timestamp));
             rows.push(vec![title.into(), step.title, unit.time(step.true_ns), timestamp, step.text]);
         }
         rows.push(vec![title.into(), "Result".into(), String::new(), String::new(), verdict]);

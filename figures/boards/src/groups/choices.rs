@@ -78,7 +78,7 @@ pub(super) fn suggestions(outcome: &Outcome, at_ns: u64) -> Vec<Choice> {
         [
             (!options.coalesces).then(|| set("Coalesce heartbeats", "coalesce", "on")),
             to_sleep.or_else(|| {
-                Some(set("Use 100,000 groups", "groups", "100000")).filter(|_| options.count < limit::GROUPS)
+                (options.count < limit::GROUPS).then(|| set("Use 100,000 groups", "groups", "100000"))
             }),
             power(outcome, nodes.len() / 2, false, at_ns),
         ]

@@ -171,8 +171,7 @@ impl Moment<'_> {
         // An edit at the very end would change nothing.
         let at_ns = if self.at_ns < story.run.until_ns { self.at_ns } else { story.run.until_ns / 3 * 2 };
         let at_ns = at_ns / SECOND_NS * SECOND_NS;
-        let tried =
-            self.trials.filter(|_| is_focus).map(|trials| trials.choices(self.scenario)).unwrap_or_default();
+        let tried = self.trials.filter(|_| is_focus).map_or_default(|trials| trials.choices(self.scenario));
         let choices = match () {
             () if !tried.is_empty() => [choices::against_retries(self.scenario), tried].concat(),
             () if node.load() > FULL => [

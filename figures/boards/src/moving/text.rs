@@ -233,7 +233,7 @@ fn ending(story: &Story) -> (String, String) {
             format!(
                 "{} differed. No acknowledged write was lost{}.",
                 differing(story),
-                wrong_reads(story).map(|reads| format!(", but {reads}")).unwrap_or_default()
+                wrong_reads(story).map_or_default(|reads| format!(", but {reads}"))
             ),
         ),
         Ending::CalledOff => (

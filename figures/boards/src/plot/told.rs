@@ -84,7 +84,7 @@ impl Told {
         let setups: Option<Vec<Telling>> =
             (0..scenario.setup_count()).map(|at| narrate(scenario.only_setup(at), scenario)).collect();
         let Some(mut setups) = setups else {
-            let reason = scenario.plot_flaw().map(|flaw| flaw.message).unwrap_or_default();
+            let reason = scenario.plot_flaw().map_or_default(|flaw| flaw.message);
             return Told {
                 headline: Headline::new("Nothing to show here".into(), reason),
                 ..Told::default()

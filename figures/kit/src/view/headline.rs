@@ -83,7 +83,7 @@ impl Headline {
     pub fn harming_from(self, words: &[&str]) -> Self {
         let title = self.title.to_string();
         let start = words.iter().filter_map(|words| title.find(words)).min();
-        Headline { harm: start.map(|start| title[start..].into()).unwrap_or_default(), ..self }
+        Headline { harm: start.map_or_default(|start| title[start..].into()), ..self }
     }
 
     /// The text below the headline, with as many of its sentences as have at most this many words.

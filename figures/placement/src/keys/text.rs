@@ -112,7 +112,7 @@ pub(super) fn holdings(band: &Band, ids: &[NodeId], width: f64) -> Option<Vec<(N
 
 /// Why a key is where it is, and the same in fewer words.
 pub(super) fn reason(run: &Run, comparison: &Comparison, band: &Band, place: &KeyPlace) -> [String; 2] {
-    let owner = |nodes: &[NodeId]| nodes.first().map(|id| name(run, *id)).unwrap_or_default();
+    let owner = |nodes: &[NodeId]| nodes.first().map_or_default(|id| name(run, *id));
     let was = |old: String, new: &String| if old == *new { String::new() } else { format!(" (was {old})") };
     let (now, [before, after]) = (owner(&place.now), comparison.nodes.each_ref().map(Vec::len));
     match &place.reason {
@@ -308,8 +308,7 @@ fn placed(run: &Run, comparison: &Comparison) -> String {
 
 /// Explains the surprises of sorted keys.
 fn sorting(run: &Run, comparison: &Comparison) -> Option<String> {
-    let splits =
-        Some(run.scenario().now().splits()).filter(|_| comparison.bands[0].scheme == Scheme::Ranges)?;
+    let splits = (comparison.bands[0].scheme == Scheme::Ranges).then_some(run.scenario().now().splits())?;
     Some(match splits {
         [] => "There is no split point yet, so all keys are in one range.".into(),
         _ => capitals(run, comparison).unwrap_or_else(|| {

@@ -148,7 +148,7 @@ impl Rows {
         // A rack that is switched keeps its button, and so the focus, although the others around it change.
         let mut seen: Vec<String> = Vec::new();
         let keyed = |button: Element| {
-            let name = button.part().map(Part::name).unwrap_or_default();
+            let name = button.part().map_or_default(Part::name);
             let key = format!("{name} {}", seen.iter().filter(|it| **it == name).count());
             seen.push(name);
             button.keyed(key)
@@ -245,8 +245,6 @@ impl Rows {
 
     /// Describes the picture for screen readers.
     pub fn label(run: &Run) -> String {
-        run.racks()
-            .map(|racks| format!("{}. {}", text::title(racks), what_works(racks).join(" ")))
-            .unwrap_or_default()
+        run.racks().map_or_default(|racks| format!("{}. {}", text::title(racks), what_works(racks).join(" ")))
     }
 }

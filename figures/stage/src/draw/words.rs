@@ -69,14 +69,13 @@ impl Canvas<'_> {
                 .find(|at| is(at, Office::Leader))
                 .filter(|_| stage.story.played().has_one_leader());
             let leader = leader
-                .map(|at| format!(", and {} is the {}", name(at), stage.trace().words.leader))
-                .unwrap_or_default();
+                .map_or_default(|at| format!(", and {} is the {}", name(at), stage.trace().words.leader));
             return (format!("{count} {}{leader}.", if count == 1 { "node" } else { "nodes" }), Paint::Ink);
         };
         let time = stage.pace.rows[row];
         let is_over = self.seconds > time.end_s && row + 1 < stage.cues.len();
         let coming =
-            if is_over { stage.cues.get(row + 1) } else { Some(cue).filter(|_| self.seconds < time.hold_s) };
+            if is_over { stage.cues.get(row + 1) } else { (self.seconds < time.hold_s).then_some(cue) };
         if coming.is_some_and(crate::Cue::is_election) {
             if let Some(candidate) = servers.clone().find(|at| is(at, Office::Candidate)) {
                 return (format!("{} asks for votes.", name(candidate)), Paint::Ink);

@@ -227,8 +227,7 @@ fn of_log(names: Names<'_>, write: OpAt, node: ActorAt, why: LossReason) -> Stri
         story.evidence().fatal_crash(write, story.fact.at_ns).filter(|(stopped, _)| *stopped == leader);
     let stop = stop.map(|(_, at_ns)| format!("it {}", stop_verb(story.stop(leader, at_ns))));
     let is_only_copy = copies <= 1 && !story.was_copied(write);
-    let allowed =
-        later.and_then(|rule| rule.phrase(story)).map(|it| format!("with {it}, ")).unwrap_or_default();
+    let allowed = later.and_then(|rule| rule.phrase(story)).map_or_default(|it| format!("with {it}, "));
     let takeover = format!("{allowed}{} took over without the write", names.actor(node));
     let is_down = |node: &ActorAt| story.evidence().spans.off.at(*node, story.fact.at_ns).is_some();
     // A leader that comes back may still have the write, so its outage alone doesn't explain the loss.
@@ -295,7 +294,7 @@ pub(super) fn stranded(names: Names<'_>, write: OpAt) -> Words {
                 names.actor(only)
             )
         }
-        _ => said_ok(names, write).map(|(said, _)| with(story, Rule::of(story), said)).unwrap_or_default(),
+        _ => said_ok(names, write).map_or_default(|(said, _)| with(story, Rule::of(story), said)),
     };
     let hope = match holders[..] {
         [only] => format!("It is lost unless {} comes back with it.", names.actor(only)),

@@ -154,7 +154,7 @@ fn words(story: &Story) -> Words {
 }
 
 fn verdict(story: &Story, rule: Guarantee) -> String {
-    story.verdicts().iter().find(|it| it.rule == rule).map(|it| it.sentence.clone()).unwrap_or_default()
+    story.verdicts().iter().find(|it| it.rule == rule).map_or_default(|it| it.sentence.clone())
 }
 
 /// A sentence that begins with a rule, if the run has a name for it: "With acks = 1, n1 said “ok”."
@@ -168,7 +168,7 @@ fn with(story: &Story, rule: Option<Rule>, clause: String) -> String {
 /// A decision with its numbers, and the setting that they come from. Empty without a decision.
 fn ruled(story: &Story, ruling: Option<Ruling>) -> String {
     let words = |ruling| with(story, Rule::of_ruling(story, ruling), reasons::clause(Names(story), ruling));
-    ruling.map(words).unwrap_or_default()
+    ruling.map_or_default(words)
 }
 
 /// Leaves out the empty ones.

@@ -181,7 +181,7 @@ pub(super) fn confirmation(names: Names<'_>, write: OpAt) -> Option<String> {
             .played()
             .server(story.trace().operation(write).answered_by?, story.trace().operation(write).done_ns()?);
         let voters = server.map(|server| server.log.membership().voters.len());
-        let count = voters.map(|voters| format!(", {} of {voters},", voters / 2 + 1)).unwrap_or_default();
+        let count = voters.map_or_default(|voters| format!(", {} of {voters},", voters / 2 + 1));
         return Some(format!("A write gets its “ok” once a majority of the nodes{count} has it."));
     }
     let confirmers = match story.acknowledgement(write).map(|ruling| ruling.reason) {
@@ -205,7 +205,7 @@ pub(super) fn confirmation(names: Names<'_>, write: OpAt) -> Option<String> {
 
 /// The longest time for which an acknowledged write was on only one node, and a sentence about it.
 pub(super) fn at_risk(story: &Story) -> Option<(u64, String)> {
-    let trace = Some(story.trace()).filter(|_| !story.played().needs_majority())?;
+    let trace = (!story.played().needs_majority()).then_some(story.trace())?;
     let exposed = story.evidence().spans.exposed.all().iter();
     let ns = exposed
         .map(|span| span.to_ns.min(trace.end_ns).saturating_sub(span.from_ns))

@@ -42,7 +42,7 @@ pub(super) fn draw(story: &Story, board: &mut Board, at_ns: u64, width: f64) -> 
 
 pub(super) fn sheet(story: &Story) -> Option<Sheet> {
     let row = |group: &RaftGroup| {
-        let leader = group.leader(story.end_ns()).map(|id| story.name(id)).unwrap_or_default();
+        let leader = group.leader(story.end_ns()).map_or_default(|id| story.name(id));
         let (keys, stopped) = (keys(story.trace(), [group]), duration::for_csv(story.stopped_ns(group)));
         vec![group.partition.to_string(), keys, story.names(group.members), leader, stopped]
     };

@@ -32,7 +32,7 @@ fn elections(story: &Story) -> Sheet {
             Campaign::Transfer => "handover",
         };
         let votes: Vec<String> = one.votes.iter().map(|id| story.name(id)).collect();
-        let won = one.won_ns.map(duration::for_csv).unwrap_or_default();
+        let won = one.won_ns.map_or_default(duration::for_csv);
         vec![
             duration::for_csv(one.at_ns),
             story.name(one.server),
@@ -61,8 +61,8 @@ fn requests(story: &Story) -> Sheet {
             _ if request.kind.is_write() => "ok",
             result => result.map_or("nothing", |value| trace.texts.get(value)),
         };
-        let [committed, answered] = [story.run().commit_ns(op), request.done_ns()]
-            .map(|ns| ns.map(duration::for_csv).unwrap_or_default());
+        let [committed, answered] =
+            [story.run().commit_ns(op), request.done_ns()].map(|ns| ns.map_or_default(duration::for_csv));
         vec![
             duration::for_csv(request.start_ns),
             trace.name(request.client),

@@ -106,5 +106,5 @@ fn check(run: &Run) -> Result<(), Obstacle> {
 }
 
 fn of_story<T: Default>(results: &Results, read: impl Fn(&Story) -> T) -> T {
-    Playback::only(results).map(read).unwrap_or_default()
+    Playback::only(results).map_or_default(read)
 }

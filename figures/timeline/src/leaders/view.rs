@@ -85,7 +85,7 @@ fn check(run: &Run) -> Result<(), Obstacle> {
 }
 
 fn of_run<T: Default>(results: &Results, read: impl Fn(&RuleRun) -> T) -> T {
-    Playback::only::<Comparison>(results).map(|comparison| read(&comparison.chosen)).unwrap_or_default()
+    Playback::only::<Comparison>(results).map_or_default(|comparison| read(&comparison.chosen))
 }
 
 fn sections(Comparison { chosen: run, .. }: &Comparison) -> Vec<Section> {

@@ -31,7 +31,7 @@ pub const FRAME: View = View {
     controls: |_| Vec::new(),
     bar: |_| Vec::new(),
     headline,
-    why: |results| stories(results).map(Stories::accounts).unwrap_or_default(),
+    why: |results| stories(results).map_or_default(Stories::accounts),
     observer: Some(&story::REPLICATED),
     suggestions: |_| Vec::new(),
     announcement: |results| headline(results).title.to_string(),
@@ -83,7 +83,7 @@ pub fn add_results(results: Results, presenter: fn(Pane) -> Option<&'static Pres
 pub(super) fn headline(results: &Results) -> Headline {
     match results.get::<CannotRun>() {
         Some(CannotRun(why)) => Headline::new("Nothing to show here".into(), cannot(why)),
-        None => stories(results).map(Stories::headline).unwrap_or_default(),
+        None => stories(results).map_or_default(Stories::headline),
     }
 }
 

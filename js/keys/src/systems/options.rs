@@ -255,7 +255,7 @@ fn node(value: Value) -> Result<Node, ApiError> {
         return Ok(Node::new(&value.short_text()?));
     }
     let SystemNode { id, weight, tokens, dc, rack } = SystemNode::deserialize(value)?;
-    let tokens = tokens.map(|tokens| tokens.0).unwrap_or_default();
+    let tokens = tokens.map_or_default(|tokens| tokens.0);
     let tokens = each("tokens", tokens, |token| Ok(column(TOKEN, token)?.integer()))?;
     Ok(Node { id: id.into(), weight: weight.map_or(1, |weight| *weight), tokens, dc, rack })
 }

@@ -50,7 +50,7 @@ pub(super) fn judge(stage: &Stage, layout: &Layout, row: usize) -> Result<(), St
     require(still.all.iter().all(|it| it.tag() != "text" || it.number("font-size") >= 13.0), || {
         "some type is under 13 px".into()
     })?;
-    let caption = still.find("caption").map(|it| texts(it, None).concat()).unwrap_or_default();
+    let caption = still.find("caption").map_or_default(|it| texts(it, None).concat());
     require(without_spaces(&caption) == without_spaces(&still.cue.sentence), || {
         format!("the caption is “{caption}”")
     })?;
@@ -135,7 +135,7 @@ impl Still<'_> {
         require(crown == epoch.map(|_| !is_replaced), || {
             format!("has the crown {crown:?}, but leads in {epoch:?}")
         })?;
-        let words = self.own("role", node).map(|it| texts(it, None).concat()).unwrap_or_default();
+        let words = self.own("role", node).map_or_default(|it| texts(it, None).concat());
         let (running, is_absent) = (
             Ledger(self.story()).running(node, at_ns),
             trace.absences(node).any(|(from, to)| (from..to).contains(&at_ns)),
@@ -247,11 +247,7 @@ impl Still<'_> {
     }
 
     fn centre(&self, actor: ActorAt) -> (f64, f64) {
-        let body = self
-            .own("disc", actor)
-            .or(self.own("figure", actor))
-            .map(Element::descendants)
-            .unwrap_or_default();
+        let body = self.own("disc", actor).or(self.own("figure", actor)).map_or_default(Element::descendants);
         let circle = body.into_iter().find(|it| it.tag() == "circle").expect("each figure has a circle");
         (circle.number("cx"), circle.number("cy"))
     }

@@ -406,7 +406,7 @@ impl Band<'_> {
                 .map_or(0.0, |other| self.layout.rows(other).map(|(_, y)| y).fold(0.0, f64::max));
             above < y && y < foot.max(top + 5.0)
         };
-        let said = marked(picture, "verdict").into_iter().find(is_own).map(words).unwrap_or_default();
+        let said = marked(picture, "verdict").into_iter().find(is_own).map_or_default(words);
         let is_lost = || {
             consistency::lost(self.lane.trace).iter().any(|lost| self.lane.trace.operation(lost.op) == write)
         };

@@ -160,7 +160,7 @@ fn step(step: &Step<'_>) -> Element {
 
 fn file(evidence: &Evidence<'_>, sharing: Sharing) -> Element {
     let Checked { source, recording, .. } = evidence.checked;
-    let format = recording.format.map(|format| format!("{}, ", format.title())).unwrap_or_default();
+    let format = recording.format.map_or_default(|format| format!("{}, ", format.title()));
     let kind = tag("span", "soft").with_text(format + &lower(recording.data_type.title()));
     let text =
         evidence.verdict.contradiction().map(|_| button("download", "text", "Download the contradiction"));

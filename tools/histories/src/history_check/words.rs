@@ -43,11 +43,10 @@ pub(super) fn headline(checked: &Checked, verdict: &Verdict) -> (String, String)
     match &verdict.finding {
         Finding::Failed(contradiction) => {
             let key = contradiction.key.and_then(|key| key_name(recording, key));
-            let key = key.map(|key| format!(" on key {key}")).unwrap_or_default();
+            let key = key.map_or_default(|key| format!(" on key {key}"));
             let anomaly = contradiction.anomaly.filter(|name| *name != GARBAGE_READ);
-            let anomaly = anomaly
-                .map(|name| format!(" Jepsen’s checker Elle calls this “{name}”."))
-                .unwrap_or_default();
+            let anomaly =
+                anomaly.map_or_default(|name| format!(" Jepsen’s checker Elle calls this “{name}”."));
             (
                 contradiction.title.into(),
                 format!("{sentence} {} failed{key}.{anomaly}", check_name(verdict.rule)),
@@ -126,7 +125,7 @@ pub(super) fn position_text(recording: &Recording, position: u64) -> String {
         return duration::exact_ms(position);
     }
     let mut stamps = recording.operations.iter().flat_map(|it| [Some(it.start), it.end]).flatten();
-    stamps.find(|stamp| stamp.rank == position).map(|stamp| lines(&[stamp.line])).unwrap_or_default()
+    stamps.find(|stamp| stamp.rank == position).map_or_default(|stamp| lines(&[stamp.line]))
 }
 
 /// "line 4", or "lines 4 and 9".

@@ -137,10 +137,7 @@ impl Question {
                 .then(|| format!("The key was read as the type {}, not {}.", key_type.name, chosen.name))
         });
         let doubts = self.columns.iter().filter_map(|(chosen, text)| self.system.doubt_about(*chosen, text));
-        retyped
-            .chain(doubts.map(String::from))
-            .chain(self.cluster().map(|it| it.1).unwrap_or_default())
-            .collect()
+        retyped.chain(doubts.map(String::from)).chain(self.cluster().map_or_default(|it| it.1)).collect()
     }
 
     pub(super) fn request(&self) -> Result<Request, Refusal> {

@@ -67,14 +67,13 @@ pub(super) fn first_error(errors: Vec<Remark>) -> String {
     let Some(Remark { line, message, suggestion, .. }) = errors.into_iter().next() else {
         return String::new();
     };
-    format!("Line {line}: {message}{}", suggestion.map(|fix| format!(" Try: {fix}")).unwrap_or_default())
+    format!("Line {line}: {message}{}", suggestion.map_or_default(|fix| format!(" Try: {fix}")))
 }
 
 /// The text of one setup, or of several side by side.
 pub(super) fn text_of(setups: &[Setup]) -> String {
     let block = |setup: &Setup| {
-        let name =
-            setup.label.as_ref().map(|label| format!(" \"{}\"", label.replace('"', "’"))).unwrap_or_default();
+        let name = setup.label.as_ref().map_or_default(|label| format!(" \"{}\"", label.replace('"', "’")));
         format!("setup{name}:\n  {}", setup.lines().join("\n  "))
     };
     match setups {

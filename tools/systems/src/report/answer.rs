@@ -60,7 +60,7 @@ pub(super) fn headline(design: &Design, review: &Review) -> Headline {
     let harm = |case: &Case| (case.row.lost.mean, case.row.outage_ns.mean);
     let worst =
         examples.into_iter().reduce(|worst, case| if harm(case) > harm(worst) { case } else { worst });
-    let mut second = worst.map(|case| consequence(design, case)).unwrap_or_default();
+    let mut second = worst.map_or_default(|case| consequence(design, case));
     if needs_third_site && harmful(Domain::Node).next().is_none() {
         second += " The failover service must survive too, which takes a third site.";
     }

@@ -223,7 +223,7 @@ fn parsed(fields: &str) -> Result<Scenario, String> {
 }
 
 fn escaped(name: &str) -> String {
-    Text::new(name).map(|text| text.escaped()).unwrap_or_default()
+    Text::new(name).map_or_default(|text| text.escaped())
 }
 
 fn join(separator: &str, parts: impl Iterator<Item = String>) -> String {

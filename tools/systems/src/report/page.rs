@@ -119,7 +119,7 @@ impl Page {
     }
 
     fn toggle(&mut self, panel: Panel, first_control: &'static str) -> Option<Command> {
-        self.panel = Some(panel).filter(|_| self.panel != Some(panel));
+        self.panel = (self.panel != Some(panel)).then_some(panel);
         self.panel.map(|_| Command::Focus(first_control))
     }
 

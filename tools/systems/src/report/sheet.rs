@@ -266,7 +266,7 @@ fn clients(design: &Design, scenario: &Scenario) -> String {
 /// The median round-trip times.
 fn distances(design: &Design) -> Vec<String> {
     let median = |latency: &str| {
-        let times = scenario::latency(latency).map(|latency| round_trips(&latency)).unwrap_or_default();
+        let times = scenario::latency(latency).map_or_default(|latency| round_trips(&latency));
         format!("{} ms", times.split(',').next().unwrap_or_default())
     };
     let between = |([one, other], far): &([usize; 2], String)| {

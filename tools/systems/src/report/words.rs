@@ -80,7 +80,7 @@ pub(super) fn subject(design: &Design, case: &Case) -> String {
     if case.domain == Domain::Node {
         return list(&servers.map(|(.., name)| name.to_owned()).collect::<Vec<_>>());
     }
-    servers.next().map(|(_, site, _)| design.sites[site].name.clone()).unwrap_or_default()
+    servers.next().map_or_default(|(_, site, _)| design.sites[site].name.clone())
 }
 
 /// "pg1 crashes" or "Frankfurt fails".

@@ -91,7 +91,7 @@ impl Numbers {
     /// The round trips of one of [`LINKS`] in milliseconds: "80, 90, 120". Empty if it has no latency of its own.
     pub(crate) fn round_trips(&self, link: usize) -> String {
         let latency = self.links[link].as_deref().and_then(|text| scenario::latency(text).ok());
-        latency.map(|latency| round_trips(&latency)).unwrap_or_default()
+        latency.map_or_default(|latency| round_trips(&latency))
     }
 
     /// Stores the value that the reader entered in a form field.

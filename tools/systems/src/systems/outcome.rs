@@ -56,8 +56,8 @@ impl Bench for Losses {
     type Run = Story;
     type Stop = Infallible;
 
-    async fn run(&self, scenario: Scenario) -> Result<Option<Story>, Infallible> {
-        Ok(story(&scenario).ok())
+    fn run(&self, scenario: Scenario) -> impl Future<Output = Result<Option<Story>, Infallible>> {
+        std::future::ready(Ok(story(&scenario).ok()))
     }
 
     fn is_cured(&self, run: &Story) -> bool {

@@ -120,7 +120,7 @@ impl Trial {
     /// The inverse of [`read`](Self::read).
     pub fn address(&self) -> String {
         let model = if self.is_current() { format!("&model={}", self.behaviour.id()) } else { String::new() };
-        let servers = self.servers.map(|servers| format!("&nodes={servers}")).unwrap_or_default();
+        let servers = self.servers.map_or_default(|servers| format!("&nodes={servers}"));
         format!("{}{servers}&what={}{}{model}", self.systems(), self.incident.id, self.numbers.write())
     }
 

@@ -75,7 +75,7 @@ impl Runbook<'_> {
             Self::file_name(at)
         );
         let speed = self.bytes_per_second.filter(|_| self.can_throttle(step));
-        let throttle = speed.map(|speed| format!(" --throttle {speed}")).unwrap_or_default();
+        let throttle = speed.map_or_default(|speed| format!(" --throttle {speed}"));
         let additional = if self.plan.skipped.iter().any(|it| it.is_moving) { " --additional" } else { "" };
         let mut commands =
             vec![format!("{tool}{throttle}{additional} --execute"), format!("{tool} --verify")];

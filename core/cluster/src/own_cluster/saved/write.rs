@@ -82,7 +82,7 @@ fn strategy_fields(strategy: &Strategy) -> String {
 }
 
 fn node_fields(node: &Node) -> [String; 11] {
-    let text = |text: &Option<String>| text.as_deref().map(escaped).unwrap_or_default();
+    let text = |text: &Option<String>| text.as_deref().map_or_default(escaped);
     let pair = |pair: Option<(u64, u64)>| list(pair.into_iter().flat_map(<[u64; 2]>::from));
     [
         "node".into(),

@@ -82,8 +82,7 @@ fn setup(scenario: &Scenario, first_server: ActorAt, bug: Option<PlantedBug>) ->
             .system
             .as_ref()
             .filter(|_| experiment.behaviour() >= Behaviour::V4)
-            .map(|it| it.elected_habits(experiment.timeout_ns()))
-            .unwrap_or_default(),
+            .map_or_default(|it| it.elected_habits(experiment.timeout_ns())),
     }
 }
 

@@ -50,7 +50,7 @@ fn join_known_names(rows: &mut [Row<'_>], attempt: Attempt) -> Attempt {
 
 fn names(rows: &[Row<'_>], attempt: &Attempt) -> Vec<String> {
     let (wrong, right): (Vec<_>, Vec<_>) = rows.iter().partition(|row| attempt.fails(row.number));
-    let mut names = attempt.analysis.cast.as_ref().map(Cast::spaced_names).unwrap_or_default();
+    let mut names = attempt.analysis.cast.as_ref().map_or_default(Cast::spaced_names);
     let subjects = wrong.iter().filter_map(|row| subject(&unwrapped(&row.typed)));
     names.extend(wrong.iter().flat_map(|row| listed(row)).chain(subjects).take(MAX_NAMES));
     // Alone, `rack b: Disk 3` lists two nodes. Next to `Disk 1, Disk 2` or `Disk 3 crashes`, it has one.

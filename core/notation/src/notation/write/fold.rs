@@ -69,7 +69,7 @@ pub(super) fn line(cast: &Cast, events: &[&ScriptLine], width: usize) -> String 
         return format!("at {:width$}  {}", time(first.at_ns), verbs::written(cast, &first.verb, ""));
     };
     let next = pair(second).filter(|_| first.verb != second.verb);
-    let more = next.map(|[key, value]| format!(", {} = {}, …", bare(key), bare(value))).unwrap_or_default();
+    let more = next.map_or_default(|[key, value]| format!(", {} = {}, …", bare(key), bare(value)));
     let (step, from, to) = (time(second.at_ns - first.at_ns), time(first.at_ns), time(last.at_ns));
     format!("every {step} from {from} to {to}  {}", verbs::written(cast, &first.verb, &more))
 }

@@ -50,7 +50,7 @@ impl Servers {
     }
 
     pub fn iter(self) -> impl Iterator<Item = ServerId> {
-        (0..(u32::BITS - self.0.leading_zeros()) as usize).filter(move |id| self.has(*id))
+        (0..self.0.bit_width() as usize).filter(move |id| self.has(*id))
     }
 }
 

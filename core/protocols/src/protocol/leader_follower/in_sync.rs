@@ -237,7 +237,7 @@ impl Replica {
         {
             self.report(effects);
         }
-        self.in_sync.as_mut().map(|it| mem::take(&mut it.to_own_node)).unwrap_or_default()
+        self.in_sync.as_mut().map_or_default(|it| mem::take(&mut it.to_own_node))
     }
 
     pub(super) fn report_kill(&mut self, effects: &mut Effects) {

@@ -259,7 +259,7 @@ impl Coordinator {
         let free = group.others.iter().copied().find(|other| self.is_reachable(*other) && is_free(other));
         free.or_else(|| {
             // Try the coordinator first, since it is known to be up.
-            let itself = Some(self.me).filter(|_| self.is_node);
+            let itself = self.is_node.then_some(self.me);
             let mut all = itself.into_iter().chain(group.nodes.iter().chain(&group.others).copied());
             all.find(|other| self.setup.rules.shares_stand_ins && *other != whom && self.is_reachable(*other))
         })

@@ -85,7 +85,7 @@ impl Gossiper {
         }
         let heartbeat = Heartbeat { starts: 1, rounds: 0 };
         let peer = |whom: &ActorAt| {
-            let watch = Some(watch.clone()).filter(|_| !setup.stopped.contains(whom));
+            let watch = (!setup.stopped.contains(whom)).then(|| watch.clone());
             Peer { whom: *whom, heartbeat, watch }
         };
         Some(Gossiper {

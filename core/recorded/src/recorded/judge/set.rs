@@ -161,7 +161,7 @@ impl<'a> Set<'a> {
             .first()
             .map(|at| self.operation(*at).key)
             .filter(|key| !self.recording.texts.get(*key).is_empty());
-        key.map(|key| format!(" from key {}", self.recording.text(key))).unwrap_or_default()
+        key.map_or_default(|key| format!(" from key {}", self.recording.text(key)))
     }
 
     fn stale(&self) -> Verdict {

@@ -17,10 +17,9 @@ type Need<'a> = (TextAt, Option<&'a Value>);
 fn need<'a>(recording: &Recording, operation: &'a Operation) -> Option<Need<'a>> {
     match operation.action {
         Action::Cas { matched: false, .. } => Some((operation.key, None)),
-        _ => Some((
-            operation.key,
-            Some(required(operation)?).filter(|_| recording.data_type != DataType::KeyValue),
-        )),
+        _ => {
+            Some((operation.key, (recording.data_type != DataType::KeyValue).then_some(required(operation)?)))
+        }
     }
 }
 

@@ -176,7 +176,7 @@ impl<'r> Pairing<'r> {
             return;
         };
         let value = map.get("value").unwrap_or(&Node::Nil);
-        self.note_error(kind.outcome(), value, &map.get("error").map(Node::text).unwrap_or_default());
+        self.note_error(kind.outcome(), value, &map.get("error").map_or_default(Node::text));
         let process = Some(word("process")).filter(|it| !matches!(*it, "" | "NaN" | "##NaN"));
         self.anonymous = self.anonymous.or(process.is_none().then_some(line));
         self.add(&Event {
@@ -210,7 +210,7 @@ impl<'r> Pairing<'r> {
                 self.begin(event, client, Stamp { line: event.line, ..previous })
             });
             self.end(&request, event, outcome, stamp);
-            Process { pending: None, last_response: Some(stamp).filter(|_| !event.process.is_empty()) }
+            Process { pending: None, last_response: (!event.process.is_empty()).then_some(stamp) }
         } else {
             self.abandon(pending.as_ref());
             Process { pending: Some(self.begin(event, client, stamp)), last_response }

@@ -20,7 +20,7 @@ pub(super) fn separator(text: &str) -> Option<u8> {
         lines().take(SAMPLE_LINES).filter(|line| line.bytes().filter(|it| it == sign).count() >= 4).count()
     };
     // In a tie the last one wins, and values contain commas most often.
-    let usual = [b',', b'|', b';', b'\t'].into_iter().max_by_key(wide).filter(|sign| wide(sign) > 0);
+    let usual = b",|;\t".iter().copied().max_by_key(wide).filter(|sign| wide(sign) > 0);
     lines().next().and_then(declared_separator).or(usual)
 }
 

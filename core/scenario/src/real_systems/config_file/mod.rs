@@ -168,7 +168,7 @@ impl ConfigReport {
             return refusal;
         }
         report.file.replaced_system =
-            Some(before.system()).filter(|_| !is_same && before.changes().next().is_some());
+            (!is_same && before.changes().next().is_some()).then_some(before.system());
         report.file.lines.order_by_key(|line| line.number);
         earlier::settle_unnamed(&mut report.file);
         report

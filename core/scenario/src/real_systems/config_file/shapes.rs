@@ -183,7 +183,7 @@ pub(in crate::real_systems) fn topic(fitting: &mut Fitting) {
             let servers = servers.min(limit::SIM_NODES as usize);
             fitting.size = Some(ClusterSize { servers, copies: factor.min(servers) });
             fitting.size_line =
-                fitting.size_line.or(Some(stated.line).filter(|_| factor != COPIES && brokers.is_some()));
+                fitting.size_line.or((factor != COPIES && brokers.is_some()).then_some(stated.line));
         }
         None => default_copies(fitting, "topic", 1, "Kafka’s default is one"),
     }

@@ -316,7 +316,7 @@ fn pasted(system: &str, text: &str) -> String {
     let is_warned = |it: &&ConfigLine| {
         matches!(it.effect, LineEffect::Wrong | LineEffect::Unsupported | LineEffect::Unknown)
     };
-    let size = size.map(|it| format!(" {}/{}", it.copies, it.servers)).unwrap_or_default();
+    let size = size.map_or_default(|it| format!(" {}/{}", it.copies, it.servers));
     let warned = crate::util::distinct(file.lines.iter().filter(is_warned).map(|it| &it.name));
     warned.iter().fold(file.chosen.address().join(" ") + &size, |all, name| format!("{all} !{name}"))
 }

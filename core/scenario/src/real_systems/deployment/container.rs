@@ -146,7 +146,7 @@ impl<'a> Container<'a> {
         for text in script.written.iter().chain(script.commands.iter().flatten()) {
             reader.replica_set(text);
         }
-        let whole = self.image.map(|image| with_defaults(&image.text)).unwrap_or_default();
+        let whole = self.image.map_or_default(|image| with_defaults(&image.text));
         let image = Image::new(&whole);
         let started = script.commands.iter().find_map(|words| started_by(words));
         let programs = || script.commands.iter().filter_map(|words| words.first());

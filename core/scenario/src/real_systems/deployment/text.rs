@@ -190,7 +190,7 @@ impl Reader {
 
     /// The settings in the file at this path, if there is one.
     pub(super) fn file_at(&mut self, parent: &Node, path: &str) -> Vec<Setting> {
-        parent.get(path).map(|file| self.file(file)).unwrap_or_default()
+        parent.get(path).map_or_default(|file| self.file(file))
     }
 
     /// A `sentinel.conf` shows that there is a Sentinel.

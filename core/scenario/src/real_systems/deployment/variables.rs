@@ -110,7 +110,7 @@ impl Variables<'_> {
     }
 
     fn value(&self, rest: &str) -> String {
-        self.own(rest).map(|it| with_defaults(&it.text)).unwrap_or_default()
+        self.own(rest).map_or_default(|it| with_defaults(&it.text))
     }
 
     fn named(&self, name: &str) -> Option<&Node> {

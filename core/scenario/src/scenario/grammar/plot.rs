@@ -104,8 +104,7 @@ pub(in crate::scenario) fn read(value: &str) -> Result<Vec<PlotLine>, Problem> {
 
 pub(in crate::scenario) fn write(lines: &[PlotLine]) -> String {
     let line = |line @ PlotLine { when, action }: &PlotLine| {
-        let length =
-            line.end_ns().map(|ns| format!(".{}", write_time(ns - line.at_ns()))).unwrap_or_default();
+        let length = line.end_ns().map_or_default(|ns| format!(".{}", write_time(ns - line.at_ns())));
         let when =
             if let When::Moment(moment) = when { moment.id().into() } else { write_time(line.at_ns()) };
         format!("{when}.{}{length}", write_action(action))

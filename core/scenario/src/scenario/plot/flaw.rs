@@ -166,12 +166,12 @@ impl Scenario {
             return refuse(self.plot.first(), "Nobody pays.", "it with a line such as “Mia pays Raj 120”");
         };
         refuse(self.second_line(is_payment), "A text has one payment.", "one line with “pays”")?;
-        refuse(Some(line).filter(|_| payer == payee), "A payment needs two accounts.", "two names")?;
+        refuse((payer == payee).then_some(line), "A payment needs two accounts.", "two names")?;
         let is_of =
             |name: &Text, action: &Action| matches!(action, Action::Account { owner, .. } if owner == name);
         for name in [payer, payee] {
             let allowed = "it with a line such as “account Mia: 300 on East” for each";
-            let missing = Some(line).filter(|_| self.line(|it| is_of(name, it)).is_none());
+            let missing = self.line(|it| is_of(name, it)).is_none().then_some(line);
             refuse(missing, &format!("{name} has no account."), allowed)?;
             refuse(
                 self.second_line(|it| is_of(name, it)),

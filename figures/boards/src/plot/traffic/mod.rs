@@ -72,8 +72,7 @@ fn name(story: &Story, node: usize) -> String {
 fn caption(scenario: &Scenario) -> String {
     let nodes = scenario.now().nodes().len() as u32;
     let partitions = Some(scenario.plot_partitions()).filter(|count| *count != nodes);
-    let partitions =
-        partitions.map(|count| several(count, "partition", "partitions") + ", ").unwrap_or_default();
+    let partitions = partitions.map_or_default(|count| several(count, "partition", "partitions") + ", ");
     let keys = if scenario.has_sorted_keys() { "ranges of keys" } else { "hashed keys" };
     let copies = several(scenario.now().replicas().min(nodes), "copy", "copies");
     format!("{}, {partitions}{keys}, {copies}", several(nodes, "node", "nodes"))

@@ -52,8 +52,8 @@ pub fn statement(run: &Run) -> String {
 
 /// The end of the headline that says what has stopped. Empty if nothing has.
 pub fn harm(run: &Run) -> String {
-    let outcome = run.racks().filter(|racks| is_in_trouble(racks)).map(outcome).unwrap_or_default();
-    outcome.rsplit_once(", ").map(|(_, harm)| harm.into()).unwrap_or_default()
+    let outcome = run.racks().filter(|racks| is_in_trouble(racks)).map_or_default(outcome);
+    outcome.rsplit_once(", ").map_or_default(|(_, harm)| harm.into())
 }
 
 fn headline_with(run: &Run, answer: fn(&Racks) -> String) -> String {
@@ -557,8 +557,11 @@ fn rule(racks: &Racks) -> Option<String> {
     let [of_reads, of_writes] = racks.levels();
     let stops_writes =
         (racks.at(of_writes).writable as usize) < racks.len() - racks.count(Health::Offline) as usize;
-    let strictest = Some(if stops_writes { of_writes } else { of_reads })
-        .filter(|_| racks.count(Health::Offline) < stopped(racks))?;
+    let strictest = (racks.count(Health::Offline) < stopped(racks)).then_some(if stops_writes {
+        of_writes
+    } else {
+        of_reads
+    })?;
     let copies = racks.cluster().total_copies();
     let needs = match strictest {
         Level::One | Level::Any => return None,

@@ -143,7 +143,7 @@ pub fn node_load(run: &Run, racks: &Racks, place: u32) -> String {
             format!(", {} {}", counted(now.abs_diff(was).into()), if now < was { "fewer" } else { "more" })
         }
         _ if Terms::of(racks.cluster()) == terms::REDIS && racks.is_on(place) => {
-            role.map(|role| format!(", as a {role}")).unwrap_or_default()
+            role.map_or_default(|role| format!(", as a {role}"))
         }
         0 => String::new(),
         leads => format!(", and leads {}", counted(leads.into())),

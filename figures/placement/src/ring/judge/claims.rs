@@ -363,7 +363,7 @@ impl<'a> Judge<'a> {
             };
             self.expect(is_right, &format!("“{key}” is in the wrong place"));
             if let Some((_, said)) = words(mark).first().and_then(|words| words.split_once(" → ")) {
-                let owner = self.truth.now.owner(turn).map(|id| name(self.truth.run, id)).unwrap_or_default();
+                let owner = self.truth.now.owner(turn).map_or_default(|id| name(self.truth.run, id));
                 self.expect(
                     said == owner || said == crate::text::mark(&owner),
                     &format!("“{key}” is not on {said}"),

@@ -153,8 +153,7 @@ fn and_reads(names: Names<'_>) -> String {
     let refusal =
         failure.filter(|it| matches!(it.reason, Reason::NotLeader(None) | Reason::StillLeads { .. }));
     refusal
-        .map(|it| format!(", and with fewer, {} didn’t even answer reads", names.actor(it.actor)))
-        .unwrap_or_default()
+        .map_or_default(|it| format!(", and with fewer, {} didn’t even answer reads", names.actor(it.actor)))
 }
 
 fn stale_read(story: &Story, server: Option<&str>, reads: ReadMethod) -> Words {

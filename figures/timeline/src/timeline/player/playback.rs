@@ -126,7 +126,7 @@ impl Playback {
         let setups = results.get::<Playback>().map_or(&[][..], Playback::setups);
         let is_compared = setups.iter().filter(|setup| setup.index.is_some()).count() > 1;
         let of_setup = |setup: &PlayedSetup| {
-            let mut items = setup.of_family().map(&items).unwrap_or_default();
+            let mut items = setup.of_family().map_or_default(&items);
             for item in items.iter_mut().filter(|_| is_compared) {
                 title(item).insert_str(0, &format!("{}: ", setup.title));
             }

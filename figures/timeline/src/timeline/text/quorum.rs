@@ -15,7 +15,7 @@ pub fn too_few(is_timeout: bool, got: u32, need: u32, place: &str) -> String {
 /// A suffix that names a node's data centre, such as " in Oregon". Empty if `node` is `None`.
 pub fn in_data_centre(trace: &Trace, node: Option<ActorAt>) -> String {
     let found = node.and_then(|at| trace.data_centre(at));
-    found.map(|location| format!(" in {}", super::data_centre(trace, location))).unwrap_or_default()
+    found.map_or_default(|location| format!(" in {}", super::data_centre(trace, location)))
 }
 
 #[cfg(test)]

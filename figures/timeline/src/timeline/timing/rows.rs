@@ -62,7 +62,7 @@ pub(super) fn rows(lane: &Lane<'_>, followed: &[Followed], options: &Options) ->
         let pile = groups
             .iter()
             .position(|group| is_spare(actor) && is_spare(group[0]) && are_alike(group[0], actor));
-        let mut group = pile.map(|at| groups.remove(at)).unwrap_or_default();
+        let mut group = pile.map_or_default(|at| groups.remove(at));
         group.push(actor);
         groups.push(group);
     }

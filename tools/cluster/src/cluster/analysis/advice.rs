@@ -481,7 +481,7 @@ impl Analysis {
         let described = moving().take(3).map(|(at, step)| {
             let what = step.slot.map_or_else(|| names.partition(at), |slot| format!("slot {slot}"));
             let end = |word, node: Option<usize>| {
-                node.map(|node| format!(" {word} {}", names.node(node))).unwrap_or_default()
+                node.map_or_default(|node| format!(" {word} {}", names.node(node)))
             };
             format!("{what}{}{}", end("from", step.from), end("to", step.to))
         });

@@ -27,11 +27,9 @@ impl Analysis {
         let is_told =
             |report: &str| headline.title.to_string().to_lowercase().ends_with(&report.to_lowercase());
         let ranges = Self::ranges_at_risk(&self.names(cluster)).filter(|report| !is_told(report));
-        let ranges = ranges.map(|report| report + ".").unwrap_or_default();
-        let missing = self
-            .client_data_centre(cluster)
-            .map(|name| keyspaces::missing_in(cluster, name))
-            .unwrap_or_default();
+        let ranges = ranges.map_or_default(|report| report + ".");
+        let missing =
+            self.client_data_centre(cluster).map_or_default(|name| keyspaces::missing_in(cluster, name));
         conditions::sentences([
             &missing,
             &headline.second.to_string(),
@@ -151,18 +149,14 @@ impl Analysis {
     /// `QUORUM fails`, or `LOCAL_QUORUM fails in dc1` if the clients in other data centres don't notice.
     pub(super) fn level_fails(&self, names: &Names, failure: Option<&Domain>) -> String {
         let place = self.short_data_centre(names, failure).filter(|_| self.is_local(names));
-        format!(
-            "{} fails{}",
-            self.rules.level.label(),
-            place.map(|name| format!(" in {name}")).unwrap_or_default()
-        )
+        format!("{} fails{}", self.rules.level.label(), place.map_or_default(|name| format!(" in {name}")))
     }
 
     /// Names the data centre that has too few replicas left. `EACH_QUORUM` fails for all clients, even if only one data centre is
     /// the cause.
     pub(super) fn cause_elsewhere(&self, names: &Names, failure: Option<&Domain>) -> String {
         let place = self.short_data_centre(names, failure).filter(|_| !self.is_local(names));
-        place.map(|name| format!("Too few replicas are left in {name}.")).unwrap_or_default()
+        place.map_or_default(|name| format!("Too few replicas are left in {name}."))
     }
 
     fn short_data_centre<'a>(&self, names: &Names<'a>, failure: Option<&Domain>) -> Option<&'a str> {
@@ -233,9 +227,7 @@ impl Analysis {
             0 => self.unplaced_trouble(names).map(|trouble| format!("{}.", trouble.title)),
             stopped => Some(format!("Writes to {} fail already.", names.amount(stopped))),
         };
-        already
-            .map(|already| conditions::sentences([&already, &self.whose_clients(names)]))
-            .unwrap_or_default()
+        already.map_or_default(|already| conditions::sentences([&already, &self.whose_clients(names)]))
     }
 
     /// Says what happens if one more node fails on top of a harmless failure. Empty if everything still works.
@@ -475,7 +467,7 @@ impl Analysis {
     }
 
     pub(super) fn why_unknown(names: &Names, case: Option<&Case>) -> String {
-        let cause = case.map(|case| keyspaces::cause(names.cluster, case)).unwrap_or_default();
+        let cause = case.map_or_default(|case| keyspaces::cause(names.cluster, case));
         let keyspace = case.and_then(|case| case.keyspaces.first());
         let has_tokens = names.cluster.nodes.iter().any(|node| !node.tokens.is_empty());
         if keyspace.is_some_and(|keyspace| has_tokens || !names.cluster.can_place(keyspace)) {

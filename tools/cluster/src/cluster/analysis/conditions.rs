@@ -24,15 +24,14 @@ pub(in crate::cluster) fn unseen(cluster: &Cluster, rules: &Rules, failed: usize
 impl Analysis {
     /// Like [`unseen`], but knows what else the paste showed.
     pub(in crate::cluster) fn unseen(&self, cluster: &Cluster, failed: usize) -> String {
-        let conditions =
-            conditions(cluster, &self.rules, Some(failed).filter(|_| self.signs().voters.is_empty()));
+        let conditions = conditions(cluster, &self.rules, self.signs().voters.is_empty().then_some(failed));
         sentences([conditions.trim_start(), &not_shown(self.examination.now)])
     }
 }
 
 /// `failed` is `None` if the paste has the voters.
 fn conditions(cluster: &Cluster, rules: &Rules, failed: Option<usize>) -> String {
-    let voters = |role| failed.map(|failed| voters(cluster, role, failed)).unwrap_or_default();
+    let voters = |role| failed.map_or_default(|failed| voters(cluster, role, failed));
     match cluster.database {
         Database::Kafka => {
             let is_assumed = cluster.datasets.iter().any(|topic| topic.min_in_sync.is_none());

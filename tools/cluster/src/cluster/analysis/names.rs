@@ -88,7 +88,7 @@ impl<'a> Names<'a> {
     }
 
     pub(in crate::cluster) fn partition(&self, index: usize) -> String {
-        self.find(index).map(|(dataset, partition)| self.name_of(dataset, partition)).unwrap_or_default()
+        self.find(index).map_or_default(|(dataset, partition)| self.name_of(dataset, partition))
     }
 
     /// MongoDB's shards have names instead of numbers.

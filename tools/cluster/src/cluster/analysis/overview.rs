@@ -164,7 +164,7 @@ impl Analysis {
         let server = self.cases_of(Scope::Host).find(|host| {
             host.outlook == Outlook::Stops && !host.domain.nodes.iter().any(|node| needed.contains(node))
         });
-        let server = server.map(|host| self.harm_sentence(names, host)).unwrap_or_default();
+        let server = server.map_or_default(|host| self.harm_sentence(names, host));
         let hidden = self.cases_of(Scope::Node).find_map(|case| {
             let warning = self.hidden_risks.warning(&case.domain)?;
             Some(format!("Without {}, {}", names.domain(&case.domain), lower(&warning)))
@@ -281,7 +281,7 @@ impl Analysis {
             let warning = |(part, question)| {
                 format!("We can't tell for a {part}: {}.", questions::reason(names, question))
             };
-            Scope::ALL.into_iter().find_map(about).map(warning).unwrap_or_default()
+            Scope::ALL.into_iter().find_map(about).map_or_default(warning)
         };
         Scope::ALL.into_iter().find(is_unknown).map_or_else(open, |scope| {
             let warning = if scope == Scope::Rack && self.needs_majority_of_two_racks(names.cluster) {

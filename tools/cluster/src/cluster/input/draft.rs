@@ -133,7 +133,7 @@ impl Draft {
             Supplement { racks: 0, sizes: 0 } => Err(format!(
                 "Nothing was added. For racks, write one {} per line, like “{} rack1”.",
                 node.one,
-                self.cluster.nodes.first().map(|node| shortened(&node.name)).unwrap_or_default()
+                self.cluster.nodes.first().map_or_default(|node| shortened(&node.name))
             )),
             Supplement { racks: 0, sizes } => {
                 Ok(format!("Found sizes for {}.", several(sizes as u32, "partition", "partitions")))

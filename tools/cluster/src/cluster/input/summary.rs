@@ -38,7 +38,7 @@ pub(in crate::cluster) fn brief(cluster: &Cluster) -> String {
 pub(super) fn title(cluster: &Cluster) -> String {
     let words = Words::of(cluster.database);
     let joint = if cluster.database == Database::Redis { ", including" } else { " and" };
-    let contents = contents(cluster).map(|contents| format!("{joint} {contents}")).unwrap_or_default();
+    let contents = contents(cluster).map_or_default(|contents| format!("{joint} {contents}"));
     format!("{} with {}{contents}", words.database, words.node.count(cluster.nodes.len()))
 }
 

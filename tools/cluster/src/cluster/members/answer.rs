@@ -84,7 +84,7 @@ impl Answer {
             &list("Not known to be current", &having(State::Doubtful)),
             words.as_ref().map_or("", |it| &it.reason),
             failover,
-            &weakest.map(not_shown).unwrap_or_default(),
+            &weakest.map_or_default(not_shown),
         ]);
         let has_cure =
             matches!(now.fault(), Some(Fault::Raised | Fault::Gap | Fault::Lacks(_) | Fault::SeveralLeaders));

@@ -46,7 +46,7 @@ fn numbers(
 ) -> Element {
     let options = numbers.map(|(number, label)| (number.to_string(), label));
     let options = std::iter::once((String::new(), none.to_owned())).chain(options);
-    let chosen = chosen.map(|number| number.to_string()).unwrap_or_default();
+    let chosen = chosen.map_or_default(|number| number.to_string());
     labelled(label, select(control, label, &chosen, options)).with("class", "plan-choice")
 }
 
@@ -77,7 +77,7 @@ fn removal(planner: &Planner, cluster: &Cluster) -> Element {
     let matches: Vec<usize> =
         (0..cluster.nodes.len()).filter(|at| cluster.nodes[*at].name.contains(filter)).collect();
     let nodes = matches.iter().take(SHOWN_NODES).map(|node| {
-        let rack = cluster.nodes[*node].rack.as_ref().map(|rack| format!(" ({rack})")).unwrap_or_default();
+        let rack = cluster.nodes[*node].rack.as_ref().map_or_default(|rack| format!(" ({rack})"));
         let name = node_name(cluster, *node);
         let name = if name == cluster.nodes[*node].name { name } else { capital(&name) };
         checkbox(format!("plan-remove:{node}"), name + &rack, choices.remove.contains(node))

@@ -152,7 +152,7 @@ impl Planner {
         let proposal = self.proposal(cluster);
         // Render empty sections rather than omitting them, so that the fields after them keep their focus.
         let section = |class, content: fn(Proposal) -> Vec<Element>| {
-            tag("section", class).children(proposal.map(content).unwrap_or_default())
+            tag("section", class).children(proposal.map_or_default(content))
         };
         let left = [
             section("plan-comparison", comparison::elements),

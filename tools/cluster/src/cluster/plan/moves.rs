@@ -84,8 +84,7 @@ fn step_rows(proposal: Proposal, at: usize, step: &Step) -> Element {
         let cell = |text: String| Element::new("td").with_text(text);
         let bytes = bytes
             .filter(|bytes| *bytes > 0)
-            .map(|bytes| size(proposal.cluster.database, bytes.into()))
-            .unwrap_or_default();
+            .map_or_default(|bytes| size(proposal.cluster.database, bytes.into()));
         Element::new("tr")
             .children([cell(subject), cell(names(proposal, before)), after])
             .children(has_sizes.then(|| cell(bytes)))
@@ -164,7 +163,7 @@ pub(super) fn csv(proposal: Proposal) -> String {
         step.actions.iter().map(move |(action, bytes)| {
             let Row { subject, before, after } = row(proposal, action);
             let after = names(proposal, after.into_iter().map(|(node, _)| node));
-            let bytes = bytes.map(|bytes| bytes.to_string()).unwrap_or_default();
+            let bytes = bytes.map_or_default(|bytes| bytes.to_string());
             vec![title.clone(), subject, names(proposal, before), after, bytes]
         })
     });

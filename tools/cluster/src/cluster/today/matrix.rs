@@ -161,8 +161,7 @@ impl<'a> Matrix<'a> {
             }
             if columns.len() > MOST_DATASET_COLUMNS {
                 let shown = chosen.or_else(|| analysis.weakest_point().map(|case| &case.domain));
-                let changes =
-                    shown.map(|domain| analysis.failures.damage_of(domain).changes).unwrap_or_default();
+                let changes = shown.map_or_default(|domain| analysis.failures.damage_of(domain).changes);
                 let below = |end: usize| changes.partition_point(|(at, _)| *at < end);
                 columns.order_by_key(|column| {
                     Reverse((

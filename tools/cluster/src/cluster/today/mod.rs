@@ -80,7 +80,7 @@ impl Today {
 
     pub fn bar(&self, cluster: &Cluster) -> Vec<Element> {
         let (names, chosen) = (self.analysis.names(cluster), self.failure.as_ref());
-        let chosen_id = chosen.map(id).unwrap_or_default();
+        let chosen_id = chosen.map_or_default(id);
         let choice = |domain: &Domain| {
             option(&id(domain), names.opening(&names.domain(domain)), id(domain) == chosen_id)
         };
@@ -100,7 +100,7 @@ impl Today {
     pub fn elements(&self, cluster: &Cluster) -> Vec<Element> {
         let (analysis, names) = (&self.analysis, self.analysis.names(cluster));
         let failure = self.failure.as_ref();
-        let damage = failure.map(|domain| analysis.failures.damage_of(domain)).unwrap_or_default();
+        let damage = failure.map_or_default(|domain| analysis.failures.damage_of(domain));
         let case = failure.map(|domain| analysis.case(cluster, domain.clone()));
         let (headline, is_yes) = headline(analysis, &names, case.as_ref());
         let lede = analysis.lede(cluster, &headline);

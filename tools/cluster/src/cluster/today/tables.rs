@@ -74,7 +74,7 @@ fn nodes(analysis: &Analysis, names: &Names, most: usize) -> Sheet {
         let is_counted = analysis.is_placed || node.counts.is_some();
         let counts = [replicas, leaders, behind]
             .map(|count| if is_counted { count.to_string() } else { String::new() });
-        let bytes = bytes.map(|bytes| bytes.to_string()).unwrap_or_default();
+        let bytes = bytes.map_or_default(|bytes| bytes.to_string());
         [node.name.clone(), state.into()].into_iter().chain(places).chain(counts).chain([bytes]).collect()
     });
     let heads = &[
@@ -100,12 +100,10 @@ fn partitions(analysis: &Analysis, names: &Names, most: usize) -> Sheet {
         let crowding = health.sharing_a_rack.binary_search_by_key(&index, |crowding| crowding.partition);
         vec![
             names.name_of(dataset, partition),
-            partition.leader.map(name).unwrap_or_default().into(),
+            partition.leader.map_or_default(name).into(),
             replicas.join(" "),
             usable.join(" "),
-            crowding
-                .map(|at| analysis.racks[health.sharing_a_rack[at].domain].name.clone())
-                .unwrap_or_default(),
+            crowding.map_or_default(|at| analysis.racks[health.sharing_a_rack[at].domain].name.clone()),
             ["works", names.no_writes(), "offline"][analysis.failures.availability_today(index) as usize]
                 .into(),
         ]

@@ -192,8 +192,7 @@ pub(super) fn sections(it: &Counted) -> Vec<Element> {
             section(title).child(tag("ul", "bar-rows").children(moves.iter().take(MOST_NAMES).map(row))),
         );
     }
-    let bad =
-        list.bad().first().map(|line| format!("Line {} {}.", line.line, line.fault)).unwrap_or_default();
+    let bad = list.bad().first().map_or_default(|line| format!("Line {} {}.", line.line, line.fault));
     let notes = [
         (
             u64::from(it.list.form == Form::Commas),

@@ -13,7 +13,7 @@ fn recorded(name: &str) -> String {
 
 fn text(output: &str) -> String {
     let Answer { title, reasons, fixes, remedy, conditions } = Answer::new(output);
-    let remedy = remedy.map(|remedy| vec![remedy.warning, remedy.statements]).unwrap_or_default();
+    let remedy = remedy.map_or_default(|remedy| vec![remedy.warning, remedy.statements]);
     [vec![title], reasons, fixes, remedy, conditions].concat().join("\n")
 }
 

@@ -404,7 +404,7 @@ impl<'a> Status<'a> {
                 false if row.has_answered && row.leader.is_some() && row.leader == row.id => Role::Leader,
                 false => Role::Follower,
             };
-            let id: String = listed.unwrap_or(row).id.map(|id| format!("{id:x}")).unwrap_or_default();
+            let id: String = listed.unwrap_or(row).id.map_or_default(|id| format!("{id:x}"));
             let name = if row.endpoint.is_empty() { id.as_str() } else { row.endpoint };
             let others = self.owners.iter().filter(|it| Some(it.1) == row.id && !is_loopback(it.0));
             Member::new(name, role, state)

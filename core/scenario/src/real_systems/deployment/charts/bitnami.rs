@@ -340,7 +340,7 @@ impl Chart<'_> {
         for (prefix, roles) in
             [("master.", masters), ("data.", "data"), ("coordinating.", ""), ("ingest.", "ingest")]
         {
-            let extra = self.values.get(&format!("{prefix}extraRoles")).map(Node::list).unwrap_or_default();
+            let extra = self.values.get(&format!("{prefix}extraRoles")).map_or_default(Node::list);
             if !matches!(prefix, "master." | "data.")
                 && (extra.is_empty() || self.values.text_at(&format!("{prefix}enabled")) == "false")
             {

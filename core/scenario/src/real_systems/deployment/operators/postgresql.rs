@@ -27,8 +27,8 @@ fn replica_line<'a>(spec: &'a Node, name: &str) -> Option<&'a Node> {
     let replica = spec.get("replica")?;
     let own = Some(replica.text_at("self")).filter(|own| !own.is_empty()).unwrap_or(name);
     match replica.get("enabled") {
-        Some(enabled) => Some(enabled).filter(|_| replica.is_on("enabled")),
-        None => Some(replica.get("primary").unwrap_or(replica)).filter(|_| replica.text_at("primary") != own),
+        Some(enabled) => replica.is_on("enabled").then_some(enabled),
+        None => (replica.text_at("primary") != own).then_some(replica.get("primary").unwrap_or(replica)),
     }
 }
 
@@ -116,7 +116,7 @@ pub(super) fn zalando(reader: &mut Reader, spec: &Node) {
 
 /// From `internal/patroni/config.go` in CrunchyData/postgres-operator. Percona's operator has the same file.
 pub(super) fn crunchy(reader: &mut Reader, spec: &Node) {
-    let dynamic = spec.get("patroni.dynamicConfiguration").map(patroni::settings).unwrap_or_default();
+    let dynamic = spec.get("patroni.dynamicConfiguration").map_or_default(patroni::settings);
     let overwritten = |setting: Setting| match &*setting.name {
         "ttl" => setting.ignored("The operator overwrites it with patroni.leaderLeaseDurationSeconds."),
         "loop_wait" => setting.ignored("The operator overwrites it with patroni.syncPeriodSeconds."),

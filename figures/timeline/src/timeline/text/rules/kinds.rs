@@ -64,7 +64,7 @@ fn difference(setup: &Scenario, namesakes: &[&Scenario]) -> Option<String> {
     };
     if let Some(chosen) = &setup.modes()[0].system {
         let value = |other: &Scenario, key| {
-            other.modes()[0].system.as_ref().map(|its| its.get(key).to_owned()).unwrap_or_default()
+            other.modes()[0].system.as_ref().map_or_default(|its| its.get(key).to_owned())
         };
         if let Some(setting) = chosen.settings().find(|setting| is_unique(&|other| value(other, setting.key)))
         {
