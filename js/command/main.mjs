@@ -16,6 +16,7 @@ const HELP = `Usage: quorate [COMMAND]
   serve [--port N] [--no-open]   Open the whole site. This is the default.
   copy FOLDER [--site]           Write the files that widgets need, or the whole site.
       --address URL              Where the site will be published. Adds previews for chats.
+      --force                    Also replace files that somebody else wrote or changed.
   render SCENARIO... [-o PATH]   Draw the view that each scenario shows. PATH is a file that
                                  ends in .svg, .png, .mmd or .html, or a folder. Without it,
                                  one picture is printed, and several go next to their files.
@@ -27,6 +28,7 @@ const HELP = `Usage: quorate [COMMAND]
                                  The picture of a replicated run. The default, shown, is a widget's.
       --animate                  Play the run in a loop. Only for SVG.
       --live                     Put the simulator into the HTML file too.
+      --force                    Where render chooses the names, also replace other people's files.
   run SCENARIO                   Say what happened and why, and check its "expect" lines.
                                  In Markdown, do that for every quorate block.
       --address URL              Also print links to the playground of the site at URL.
@@ -59,6 +61,7 @@ const OPTIONS = /** @type {const} */ ({
   port: { type: "string" },
   "no-open": { type: "boolean" },
   site: { type: "boolean" },
+  force: { type: "boolean" },
   address: { type: "string" },
   live: { type: "boolean" },
   animate: { type: "boolean" },
@@ -93,8 +96,8 @@ const OPTIONS = /** @type {const} */ ({
 /** @type {Record<string, Command>} */
 const COMMANDS = {
   serve: { options: ["port", "no-open"], call: (_, options) => serve(options.port, !options["no-open"]) },
-  copy: { operand: "FOLDER", options: ["site", "address"], call: ([folder], options) => copy(folder, options.site ?? false, options.address) },
-  render: { operand: "SCENARIO", takesSeveral: true, options: ["animate", "live", "picture", "format", "width", "theme", "output"], call: render },
+  copy: { operand: "FOLDER", options: ["site", "address", "force"], call: ([folder], options) => copy(folder, options) },
+  render: { operand: "SCENARIO", takesSeveral: true, options: ["animate", "live", "picture", "format", "width", "theme", "output", "force"], call: render },
   run: { operand: "SCENARIO", options: ["address"], call: ([source], options) => run(source, options.address) },
   ask: { operand: "FILE", options: ["never", "cures"], call: async ([source], options) => ask(await load(), source, options) },
   check: { operand: "FILE", options: ["guarantee", "initial"], call: ([file], { guarantee, initial }) => check(file, { guarantee, initial }) },

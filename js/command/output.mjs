@@ -1,6 +1,6 @@
-// Writes what commands produce. A write that fails is an error, and no write destroys the input.
+// Prints what commands produce, and keeps them from writing over their input.
 import { fstatSync, statSync, writeFileSync } from "node:fs";
-import { Refusal, reasonOf } from "./result.mjs";
+import { Refusal } from "./result.mjs";
 
 const STDIN = 0, STDOUT = 1;
 
@@ -16,19 +16,6 @@ export async function print(content) {
     else await new Promise((resolve, reject) => process.stdout.once("error", reject).write(data, (error) => error ? reject(error) : resolve(null)));
   } catch (error) {
     throw new Refusal(`Can't write the output: ${/** @type {Error} */ (error).message}`);
-  }
-}
-
-/**
- * Calls `write`, and says in plain words why it failed.
- * @param {string} path
- * @param {(path: string) => unknown} write
- */
-export function writing(path, write) {
-  try {
-    write(path);
-  } catch (error) {
-    throw new Refusal(`Can't write ${path}: ${reasonOf(error)}.`);
   }
 }
 

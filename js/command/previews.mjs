@@ -1,8 +1,7 @@
 // Gives a copy of the site the previews that chats show for its links. They need the site's address, which the package can't know.
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { writeOfflineWorker } from "./offline.mjs";
-import { writing } from "./output.mjs";
+import { WORKER, offlineWorker } from "./offline.mjs";
 import { library } from "./png.mjs";
 import { Refusal, SITE } from "./result.mjs";
 
@@ -43,26 +42,21 @@ function withTags(html, page, picture) {
 }
 
 /**
- * Checks the address and the library before anything is written. The function that it returns changes the copy, and lists the new files.
+ * Adds a picture for each page that has a drawing, and names the pictures in the pages.
+ * @param {Map<string, Buffer>} files The site, by the name of each file.
  * @param {string} address
- * @returns {Promise<(folder: string, copied: string[]) => Promise<string[]>>}
  */
-export async function previewer(address) {
-  const site = siteOf(address), sharp = await library();
-  return async (folder, copied) => {
-    const painted = [];
-    for (const page of copied.filter((file) => /(^|\/)index\.html$/.test(file))) {
-      const path = page.replace(/index\.html$/, ""), drawing = join(SITE, path, "preview.svg"), picture = `${path}preview.png`;
-      if (existsSync(drawing)) {
-        const png = await sharp(drawing).png().toBuffer();
-        writing(join(folder, picture), (file) => writeFileSync(file, png));
-        painted.push(picture);
-      }
-      const shown = painted.includes(picture) || copied.includes(picture) ? picture : "preview.png";
-      const html = withTags(readFileSync(join(SITE, page), "utf8"), site + path, site + shown);
-      writing(join(folder, page), (file) => writeFileSync(file, html));
-    }
-    writing(folder, (path) => writeOfflineWorker(path, copied));
-    return painted;
-  };
+export async function addPreviews(files, address) {
+  const site = siteOf(address);
+  const sharp = await library();
+  const pages = [...files].filter(([file]) => /(^|\/)index\.html$/.test(file));
+  for (const [page, html] of pages) {
+    const path = page.replace(/index\.html$/, "");
+    const drawing = join(SITE, path, "preview.svg");
+    const picture = `${path}preview.png`;
+    if (existsSync(drawing)) files.set(picture, await sharp(drawing).png().toBuffer());
+    const shown = files.has(picture) ? picture : "preview.png";
+    files.set(page, Buffer.from(withTags(html.toString(), site + path, site + shown)));
+  }
+  files.set(WORKER, Buffer.from(offlineWorker([...files.keys()], (file) => /** @type {Buffer} */ (files.get(file)))));
 }

@@ -1,16 +1,17 @@
 // The command render: draws scenarios as SVG, PNG, Mermaid or one HTML file.
-import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, extname, join, parse, resolve } from "node:path";
 import { load } from "./answers.mjs";
 import { toHtml } from "./html.mjs";
 import { accepted, isLink, scenariosIn } from "./input.mjs";
-import { protectInputs, statusOf, writing } from "./output.mjs";
+import { protectPictures } from "./ours.mjs";
+import { protectInputs, statusOf } from "./output.mjs";
 import { toPng } from "./png.mjs";
 import { EXIT, Refusal, worst } from "./result.mjs";
 import { onlyAsks, remark } from "./scenarios.mjs";
+import { makeFolder, writeFiles } from "./writer.mjs";
 
 /** @typedef {import("./result.mjs").Result} Result */
-/** @typedef {{ animate?: boolean, live?: boolean, picture?: string, format?: string, width?: string, theme?: string, output?: string }} Options */
+/** @typedef {{ animate?: boolean, force?: boolean, live?: boolean, picture?: string, format?: string, width?: string, theme?: string, output?: string }} Options */
 
 /**
  * The endings of each format, with the usual one first, and the options that it can't obey.
@@ -38,7 +39,7 @@ const formatOf = (file) => Object.keys(FORMATS).find((format) => FORMATS[format]
 export async function render(sources, options) {
   const { output, width } = options;
   for (const [name, words] of Object.entries(CHOICES)) {
-    const word = options[/** @type {keyof CHOICES} */ (name)];
+    const word = options[/** @type {keyof typeof CHOICES} */ (name)];
     if (word !== undefined && !words.includes(word)) throw new Refusal(`--${name} takes ${words.slice(0, -1).join(", ")} or ${words.at(-1)}. You entered "${word}".`);
   }
   if (width !== undefined && !(/^\d+$/.test(width) && Number(width) >= NARROWEST && Number(width) <= WIDEST)) {
@@ -101,7 +102,8 @@ async function renderAll(sources, options) {
     if (owner) throw new Refusal(`${owner} and ${sources[at]} would both be written to ${target}. Rename one, or draw it alone.`);
     owners.set(key, sources[at]);
   }
-  if (folder) writing(folder, (path) => mkdirSync(path, { recursive: true }));
+  if (!options.force) await protectPictures(targets);
+  if (folder) makeFolder(folder);
   const lines = [], files = [];
   for (const [at, source] of sources.entries()) {
     try {
@@ -125,7 +127,7 @@ async function renderAll(sources, options) {
  * @param {object} json
  */
 function save(file, content, json) {
-  writing(file, (path) => writeFileSync(path, content));
+  writeFiles(new Map([[file, content]]));
   return { lines: [`Wrote ${file}.`], json: { ...json, file } };
 }
 

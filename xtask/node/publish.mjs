@@ -1,7 +1,7 @@
 // Writes the two files that list other files of a finished site. Usage: node publish.mjs SITE_FOLDER
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { writeOfflineWorker } from "../../js/command/offline.mjs";
+import { WORKER, offlineWorker } from "../../js/command/offline.mjs";
 import { filesForWidgets, filesOf, replaced, withoutPlayground } from "../../js/command/widget-files.mjs";
 
 const site = process.argv[2], files = filesOf(site);
@@ -16,4 +16,4 @@ function element() {
 }
 
 writeFileSync(join(site, "element.js"), element());
-writeOfflineWorker(site, files);
+writeFileSync(join(site, WORKER), offlineWorker(files, read));
