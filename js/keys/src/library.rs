@@ -92,7 +92,7 @@ fn strategy(placement: RingPlacement, scheme: SchemeName) -> Result<Strategy, Ap
 }
 
 fn library_node(spec: &NodeSpec, hash: HashFn) -> library::Node {
-    let mut node = library::Node::new(&*spec.id).weight(spec.weight);
+    let mut node = library::Node::new(&*spec.id).weight_percent(spec.weight);
     if let Some(data_centre) = &spec.dc {
         node = node.data_centre(data_centre);
     }

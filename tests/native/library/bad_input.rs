@@ -35,7 +35,7 @@ fn nodes() -> impl Strategy<Value = Vec<Node>> {
     let tokens = prop::option::weighted(0.3, prop::collection::vec(token(), 0..3));
     let node = ("[a-z]{1,2}[0-9]{0,11}", sites, prop::option::weighted(0.1, number()), tokens, any::<bool>());
     let node = node.prop_map(|(name, (rack, data_centre), weight, tokens, is_fenced)| {
-        let mut node = Node::new(name).fenced(is_fenced).weight(weight.unwrap_or(100));
+        let mut node = Node::new(name).fenced(is_fenced).weight_percent(weight.unwrap_or(100));
         if let Some(rack) = rack {
             node = node.rack(rack);
         }
@@ -176,5 +176,17 @@ fn a_refusal_says_what_is_allowed() -> Result<(), Error> {
     ] {
         assert_eq!(found, expected);
     }
+    Ok(())
+}
+
+#[test]
+fn endless_lists_and_rebalanced_slots_are_refused() -> Result<(), Error> {
+    let endless = Cluster::new([Node::new("a").tokens(0..u64::MAX)])?;
+    assert!(Ring::builder().build(&endless).is_err());
+    let three = Cluster::new(["a", "b", "c"])?;
+    assert!(Partitions::ranges(&three, (0..u64::MAX).map(u64::to_be_bytes)).is_err());
+    let moved = Partitions::redis_slots(&three)?.rebalanced(&three.with_node("d")?);
+    let refusal = Placement::new(&moved, Rule::RedisCluster, 1).unwrap_err();
+    assert!(refusal.to_string().contains("would undo the rebalancing"));
     Ok(())
 }

@@ -53,3 +53,16 @@ fn a_redis_cluster_stops_without_the_majority_of_its_masters() -> Result<(), Err
     assert!(left.reads().is_zero() && left.lost().is_zero());
     Ok(())
 }
+
+#[test]
+fn a_node_that_has_joined_since_goes_down_with_its_rack_or_data_centre() -> Result<(), Error> {
+    let before = two_cities()?;
+    let after = before.with_node(Node::new("new").data_centre("oslo").rack("r1"))?;
+    let placement = Placement::new(&Ring::builder().build(&after)?, Strategy::Simple, 1)?;
+    let lost = |cluster: &Cluster| -> Result<_, Error> {
+        let outages = [cluster.outage().rack_in("oslo", "r1")?, cluster.outage().data_centre("oslo")?];
+        Ok(outages.map(|outage| placement.availability(Level::One, &outage).lost()))
+    };
+    assert_eq!(lost(&before)?, lost(&after)?);
+    Ok(())
+}

@@ -71,7 +71,8 @@ impl Availability {
         self.lost_partitions
     }
 
-    /// The number of partitions with some replicas running and some down.
+    /// The number of partitions with some replicas running and some down. A replica that the
+    /// strategy found no node for doesn't count as down.
     pub const fn under_replicated_partitions(&self) -> u32 {
         self.under_replicated_partitions
     }

@@ -10,7 +10,7 @@ use alloc::{format, sync::Arc, vec::Vec};
 /// ```
 /// # use quorate_placement::library::*;
 /// let three = Cluster::new(["a", "b", "c"])?;
-/// let four = three.with_node(Node::new("d").weight(200))?;
+/// let four = three.with_node(Node::new("d").weight_percent(200))?;
 /// assert_eq!((three.nodes().len(), four.nodes().len()), (3, 4));
 /// # Ok::<(), Error>(())
 /// ```

@@ -14,7 +14,7 @@ const USUAL_DATA_CENTRE: &str = "dc1";
 ///
 /// ```
 /// # use quorate_placement::library::*;
-/// let node = Node::new("db-7").data_centre("paris").rack("r2").weight(200);
+/// let node = Node::new("db-7").data_centre("paris").rack("r2").weight_percent(200);
 /// assert_eq!(node.name(), "db-7");
 /// assert_eq!(node.rack_name(), Some("r2"));
 /// ```
@@ -55,7 +55,7 @@ impl Node {
 
     /// Sets the node's capacity in per cent of a usual node's, from 1 to 10,000. With 200, it gets
     /// twice the tokens on a [`Ring`](super::Ring). [`Partitions`](super::Partitions) ignore it.
-    pub fn weight(self, percent: u32) -> Self {
+    pub fn weight_percent(self, percent: u32) -> Self {
         Node { weight: percent, ..self }
     }
 
@@ -64,7 +64,9 @@ impl Node {
     /// A token is a value of the ring's hash function, as a number or as decimal text. So both
     /// `[-4_611_686_018_427_387_904_i64, 0]` and the words that `nodetool ring` prints will do.
     pub fn tokens(self, tokens: impl IntoIterator<Item = impl fmt::Display>) -> Self {
-        let tokens = tokens.into_iter().map(|token| token.to_string()).collect();
+        // One more than a ring can have, so that an endless list is refused.
+        let tokens = tokens.into_iter().take(limit::API_TOKENS as usize + 1);
+        let tokens = tokens.map(|token| token.to_string()).collect();
         Node { tokens: Some(tokens), ..self }
     }
 

@@ -1,9 +1,10 @@
 use super::{Cluster, Error, Node};
 use crate::util::shortened;
-use alloc::{format, vec, vec::Vec};
+use alloc::{collections::BTreeSet, format, string::String};
 
 /// The nodes of a cluster that are down at the same time. Start one with [`Cluster::outage`], and
-/// give it to [`Placement::availability`](super::Placement::availability).
+/// give it to [`Placement::availability`](super::Placement::availability). A rack or a data centre
+/// is down with all of its nodes, also those that have joined since.
 ///
 /// ```
 /// # use quorate_placement::library::*;
@@ -16,12 +17,15 @@ use alloc::{format, vec, vec::Vec};
 #[must_use]
 pub struct Outage {
     cluster: Cluster,
-    is_down: Vec<bool>,
+    nodes: BTreeSet<String>,
+    /// Each is a data centre and one of its racks.
+    racks: BTreeSet<(String, String)>,
+    data_centres: BTreeSet<String>,
 }
 
 impl Outage {
-    pub(super) fn new(cluster: Cluster) -> Self {
-        Outage { is_down: vec![false; cluster.nodes().len()], cluster }
+    pub(super) const fn new(cluster: Cluster) -> Self {
+        Outage { cluster, nodes: BTreeSet::new(), racks: BTreeSet::new(), data_centres: BTreeSet::new() }
     }
 
     /// Takes a node down.
@@ -29,8 +33,8 @@ impl Outage {
     /// # Errors
     /// If the cluster has no such node.
     pub fn node(mut self, name: &str) -> Result<Self, Error> {
-        let index = self.cluster.find(name)?;
-        self.is_down[index] = true;
+        self.cluster.find(name)?;
+        self.nodes.insert(name.into());
         Ok(self)
     }
 
@@ -39,7 +43,7 @@ impl Outage {
     /// # Errors
     /// If the cluster has no such rack, or has one in several data centres. Then use
     /// [`Outage::rack_in`].
-    pub fn rack(self, name: &str) -> Result<Self, Error> {
+    pub fn rack(mut self, name: &str) -> Result<Self, Error> {
         let nodes = self.cluster.nodes();
         let mut members = nodes.iter().filter(|node| node.rack_name() == Some(name));
         let Some(first) = members.next() else {
@@ -49,14 +53,15 @@ impl Outage {
             let name = shortened(name);
             return Err(Error::new(format!("several data centres have a rack \"{name}\": use rack_in")));
         }
-        Ok(self.with_all(|node| node.rack_name() == Some(name)))
+        self.racks.insert((first.data_centre_name().into(), name.into()));
+        Ok(self)
     }
 
     /// Takes down all nodes of a rack in one data centre.
     ///
     /// # Errors
     /// If the cluster has no such data centre, or that has no such rack.
-    pub fn rack_in(self, data_centre: &str, rack: &str) -> Result<Self, Error> {
+    pub fn rack_in(mut self, data_centre: &str, rack: &str) -> Result<Self, Error> {
         self.check_data_centre(data_centre)?;
         let is_member =
             |node: &Node| node.data_centre_name() == data_centre && node.rack_name() == Some(rack);
@@ -64,27 +69,37 @@ impl Outage {
             let (data_centre, rack) = (shortened(data_centre), shortened(rack));
             return Err(Error::new(format!("the data centre \"{data_centre}\" has no rack \"{rack}\"")));
         }
-        Ok(self.with_all(is_member))
+        self.racks.insert((data_centre.into(), rack.into()));
+        Ok(self)
     }
 
     /// Takes down all nodes of a data centre.
     ///
     /// # Errors
     /// If the cluster has no such data centre.
-    pub fn data_centre(self, name: &str) -> Result<Self, Error> {
+    pub fn data_centre(mut self, name: &str) -> Result<Self, Error> {
         self.check_data_centre(name)?;
-        Ok(self.with_all(|node| node.data_centre_name() == name))
+        self.data_centres.insert(name.into());
+        Ok(self)
     }
 
     /// The nodes that are down, in the cluster's order.
     pub fn nodes(&self) -> impl Iterator<Item = &Node> {
-        let all = self.cluster.nodes().iter().zip(&self.is_down);
-        all.filter(|(_, is_down)| **is_down).map(|(node, _)| node)
+        self.cluster.nodes().iter().filter(|node| self.takes_down(node))
     }
 
     /// True if the node with this name is down. A node that the cluster lacks counts as running.
     pub fn is_down(&self, name: &str) -> bool {
-        self.cluster.index_of(name).is_some_and(|index| self.is_down[index])
+        self.cluster.index_of(name).is_some_and(|index| self.takes_down(&self.cluster.nodes()[index]))
+    }
+
+    /// The node may be of another cluster.
+    pub(super) fn takes_down(&self, node: &Node) -> bool {
+        let data_centre = node.data_centre_name();
+        let is_rack_down = |rack: &str| self.racks.contains(&(data_centre.into(), rack.into()));
+        self.nodes.contains(node.name())
+            || self.data_centres.contains(data_centre)
+            || node.rack_name().is_some_and(is_rack_down)
     }
 
     fn check_data_centre(&self, name: &str) -> Result<(), Error> {
@@ -93,12 +108,5 @@ impl Outage {
             return Ok(());
         }
         Err(Error::unknown("data centre", name, names))
-    }
-
-    fn with_all(mut self, is_member: impl Fn(&Node) -> bool) -> Self {
-        for (node, is_down) in self.cluster.nodes().iter().zip(&mut self.is_down) {
-            *is_down |= is_member(node);
-        }
-        self
     }
 }

@@ -5,9 +5,10 @@ use crate::{
     placement::{Copies, RedisCli},
     util::{Count, limit},
 };
-use alloc::{sync::Arc, vec, vec::Vec};
+use alloc::{format, sync::Arc, vec, vec::Vec};
 
 const REDIS_SLOTS: u32 = 16_384;
+const REDIS_MASTERS: usize = 3;
 
 /// A fixed number of partitions, each with one owner. They never change, and are cheap to clone.
 ///
@@ -68,7 +69,7 @@ impl Partitions {
     /// # Errors
     /// Unless `count` is from 1 to 65,536.
     pub fn fixed(cluster: &Cluster, count: u32, function: HashFn) -> Result<Self, Error> {
-        check_count(count.into())?;
+        check_range("the number of partitions", count.into(), 1..=limit::PARTITIONS)?;
         Ok(Partitions::even(cluster, Scheme::Fixed(function.into()), count))
     }
 
@@ -83,6 +84,12 @@ impl Partitions {
     /// # Errors
     /// If there are fewer than three nodes.
     pub fn redis_slots(cluster: &Cluster) -> Result<Self, Error> {
+        let masters = cluster.nodes().len();
+        if masters < REDIS_MASTERS {
+            return Err(Error::new(format!(
+                "Redis Cluster needs {REDIS_MASTERS} masters, not {masters}: add nodes"
+            )));
+        }
         let plan = RedisCli { optimiser: None }.plan(&cluster.topology(), &Copies::Each(1));
         let plan = plan.map_err(|error| Error::of_placement(&error))?;
         let mut owners = Vec::with_capacity(REDIS_SLOTS as usize);
@@ -105,7 +112,9 @@ impl Partitions {
         let points = split_points.into_iter().take(limit::PARTITIONS as usize);
         let points: Arc<[Vec<u8>]> = points.map(|point| point.as_ref().into()).collect();
         let count = points.len() as u32 + 1;
-        check_count(count.into())?;
+        if count > limit::PARTITIONS {
+            return Err(Error::new(format!("there can be at most {} split points", limit::PARTITIONS - 1)));
+        }
         if !points.is_sorted_by(|earlier, later| earlier < later) {
             return Err(Error::new(
                 "split points must be in ascending order of their bytes, without repeats",
@@ -197,8 +206,4 @@ impl Partitions {
             None => Count::from(u128::from(self.count())),
         }
     }
-}
-
-fn check_count(count: u64) -> Result<(), Error> {
-    check_range("the number of partitions", count, 1..=limit::PARTITIONS)
 }

@@ -128,8 +128,7 @@ impl Placement {
     /// Kafka's controllers and Elasticsearch's masters are left out. A Redis Cluster stops as a
     /// whole if it loses the majority of its masters, or all replicas of a slot.
     pub fn availability(&self, level: Level<'_>, outage: &Outage) -> Availability {
-        let is_down: Vec<bool> =
-            self.cluster().nodes().iter().map(|node| outage.is_down(node.name())).collect();
+        let is_down: Vec<bool> = self.cluster().nodes().iter().map(|node| outage.takes_down(node)).collect();
         let table = self.table.unpacked(self.layout.count());
         let survival =
             Survival::new(&self.topology, &table, &self.copies, Some(&self.layout.weights()), &is_down);

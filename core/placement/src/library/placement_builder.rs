@@ -94,6 +94,11 @@ impl PlacementBuilder {
                 (self.layout.clone(), across_racks(ring, &topology, &copies)?)
             }
             (Layout::Partitions(slots), Strategy::RedisCluster) if slots.scheme == Scheme::RedisSlots => {
+                if slots.assignment != Partitions::redis_slots(slots.cluster())?.assignment {
+                    return Err(Error::new(
+                        "Strategy::RedisCluster plans a new cluster, and would undo the rebalancing: use Strategy::Simple",
+                    ));
+                }
                 let plan = RedisCli { optimiser: Some(self.seed.unwrap_or(0)) }.plan(&topology, &copies);
                 let plan = plan.map_err(|error| Error::of_placement(&error))?;
                 let last_slots = plan.ranges.iter().map(|(_, last)| *last).collect();
