@@ -4,7 +4,7 @@ import {
   copyLineDown, copyLineUp, deleteLine, history, historyKeymap, indentLess, indentMore, insertBlankLine, moveLineDown, moveLineUp, selectLine,
   standardKeymap,
 } from "@codemirror/commands";
-import { setDiagnostics } from "@codemirror/lint";
+import { forEachDiagnostic, setDiagnostics } from "@codemirror/lint";
 import { Annotation, EditorState, StateEffect, Transaction } from "@codemirror/state";
 import { Decoration, EditorView, MatchDecorator, ViewPlugin, keymap, lineNumbers } from "@codemirror/view";
 
@@ -35,6 +35,9 @@ const LINE_KEYS = [
 let closed;
 /** False until the page has sent its first text, which Ctrl+Z must not remove. */
 let hasText = false;
+/** True from a press on "Show the error" until the cursor is there. */
+let seeksError = false;
+document.addEventListener("quorate-show-error", () => { seeksError = true; });
 
 const look = EditorView.theme({
   "&": { minHeight: "160px", padding: "8px 0", border: "1px solid transparent", borderRadius: "16px", background: "var(--well)", color: "var(--ink)", fontSize: "13px" },
@@ -113,6 +116,7 @@ export function open(host, onText, onKey, complete) {
   host.addEventListener("keydown", (event) => { if (event.key !== "Escape" || event.defaultPrevented) event.stopPropagation(); }, { signal });
   host.addEventListener("keydown", (event) => { if (event.key === "Escape") send(); }, { signal, capture: true });
   host.addEventListener("focusout", send, { signal });
+  document.addEventListener("quorate-show-error", () => goToError(view), { signal });
   document.addEventListener("quorate-leave", send, { signal });
   host.addEventListener("quorate-close", () => {
     send();
@@ -136,6 +140,22 @@ function show(view, [text, errors, warnings]) {
   const marks = (/** @type {Remark[]} */ all, /** @type {"error" | "warning"} */ severity) =>
     all.map((remark) => ({ ...place(view.state.doc, remark), severity, message: remark[2] }));
   view.dispatch(setDiagnostics(view.state, [...marks(errors, "error"), ...marks(warnings, "warning")]));
+  if (seeksError) goToError(view);
+}
+
+/** @param {EditorView} view */
+function goToError(view) {
+  seeksError = false;
+  /** @type {number | undefined} */
+  let anchor;
+  forEachDiagnostic(view.state, ({ severity }, from) => { if (severity === "error") anchor ??= from; });
+  if (anchor === undefined) return;
+  const selection = { anchor };
+  // The dialog that closes and the tab that opens both move the focus first.
+  setTimeout(() => {
+    view.focus();
+    view.dispatch({ selection, scrollIntoView: true });
+  });
 }
 
 /**

@@ -140,6 +140,8 @@ function use(control, value, isNewStep = true) {
 
 function useFile(control, file) {
   if (file.size > MAX_FILE_MB * 1e6) return tell(`This file is too large. The limit is ${MAX_FILE_MB} MB.`);
+  // The last notice may be about the encoding of another file.
+  notice.replaceChildren();
   if (control === unsent) unsent = null;
   send({ control: control.dataset.control, file, isNewStep: true });
 }

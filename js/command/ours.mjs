@@ -9,8 +9,11 @@ import { Refusal, SITE } from "./result.mjs";
 /** In a folder that `copy` wrote, this file has the fingerprint of each of our files. */
 export const LIST = ".quorate-files.json";
 
-/** The files of widgets that differ between versions. The icon and the two licences are known by their content. */
+/** The files of the widgets of version 1.4, except the icon and the two licences, which still have the same content. */
 const OF_WIDGETS = /^(embed\.js|blocks\.js|prose\.js|playground\.js|playground_bg\.wasm|figure\.css|licenses\.txt|parts\/\d+\.wasm|(still|embed)\/.*)$/;
+/** The first two lines of our embed.js. */
+const SCRIPT_MARK = /^const locate ?=.*\r?\nconst PLAYGROUND ?=/m;
+/** The comment in the head of our HTML file. Further down, it would belong to a figure that somebody pasted into their page. */
 const HTML_MARK = /^(.*\r?\n){0,5}<!-- Made with Quorate\./;
 const MOST_NAMED = 5;
 
@@ -54,12 +57,13 @@ export function listWith(folder, files) {
  * @param {string} folder
  * @returns {(file: string, bytes: Buffer) => boolean}
  */
-function unlistedIn(folder) {
+function recognizerOfOldFiles(folder) {
   const hashes = hashesIn(contentOf(join(folder, WORKER)).toString());
-  const hasWidgets = contentOf(join(folder, "embed.js")).includes("quorate-sim");
+  const hasWidgets = SCRIPT_MARK.test(contentOf(join(folder, "embed.js")).toString());
   return (file, bytes) => {
     if (hasWidgets && OF_WIDGETS.test(file)) return true;
     if (!hashes) return false;
+    // The worker has no hash of the files that it doesn't keep, so their names must do.
     return !isKept(file) || [hash(bytes), fingerprint(bytes)].includes(hashes[file]);
   };
 }
@@ -71,11 +75,11 @@ function unlistedIn(folder) {
  */
 export function protectFolder(folder, files) {
   const list = listIn(folder);
-  const isOursUnlisted = unlistedIn(folder);
+  const isOldFile = recognizerOfOldFiles(folder);
   const foreign = files.entries().filter(([file, bytes]) => {
     const old = contentOf(join(folder, file));
     if (!old.length || fingerprint(old) === fingerprint(bytes)) return false;
-    return file in list ? list[file] !== fingerprint(old) : !isOursUnlisted(file, old);
+    return file in list ? list[file] !== fingerprint(old) : !isOldFile(file, old);
   });
   refuse(foreign.map(([file]) => join(folder, file)).toArray());
 }

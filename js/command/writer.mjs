@@ -23,6 +23,7 @@ export function writeFiles(files) {
         if (old) accessSync(path, constants.W_OK);
         const target = behindLinks(path);
         const temporary = join(dirname(target), `.quorate-${randomUUID()}.tmp`);
+        if (!staged.length) deferSignals();
         staged.push({ path, temporary, target });
         writeFileSync(temporary, content, { flag: "wx" });
         if (old) chmodSync(temporary, Number(old.mode));
@@ -33,6 +34,16 @@ export function writeFiles(files) {
     for (const { temporary } of staged) {
       if (statusOf(temporary)) rmSync(temporary);
     }
+  }
+}
+
+/** Ctrl+C waits until the files are written, so that it leaves no temporary ones. */
+function deferSignals() {
+  for (const signal of /** @type {const} */ (["SIGINT", "SIGTERM"])) {
+    if (process.listenerCount(signal)) continue;
+    const stop = () => process.kill(process.pid, signal);
+    process.once(signal, stop);
+    setImmediate(() => process.off(signal, stop));
   }
 }
 

@@ -297,6 +297,9 @@ fn edit_and_share_show_that_the_text_has_an_error_and_share_leads_to_it() -> Out
     reader.check_access()?;
     reader.press("show-error")?;
     reader.says(".remarks .error", "Line 7")?;
+    let line = "root.getSelection().anchorNode?.parentElement.closest('.cm-line')";
+    let has_cursor = format!("(root => root.activeElement && {line}?.querySelector('.cm-lintRange-error'))");
+    reader.wait("the cursor", &format!("{has_cursor}(document.querySelector('.editor').shadowRoot)"))?;
     type_parts(&reader, &[GOOD])?;
     reader.press("share")?;
     assert_eq!(reader.js("return !document.querySelector('.has-error, .text-error')")?, true);

@@ -1,8 +1,9 @@
 // The command replaces no file of somebody else's, and a write that fails loses nothing.
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { appendFileSync, chmodSync, lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
+import { once } from "node:events";
+import { appendFileSync, chmodSync, lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, symlinkSync, watch, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
@@ -46,7 +47,7 @@ test("copy names a project's files and writes nothing, unless it is forced", (co
   assert.equal(place.quorate("copy", ".").status, 0);
   assertRefused(place, ["copy", ".", "--site"], Object.keys(PROJECT));
   assert.equal(place.quorate("copy", ".", "--site", "--force").status, 0);
-  assert.match(place.read("index.html"), /<title>Quorate/);
+  assert.match(place.read("index.html"), /Quorate<\/title>/);
 });
 
 test("copy updates its own files in any order of kinds, but not one that somebody changed", (context) => {
@@ -62,12 +63,12 @@ test("copy updates its own files in any order of kinds, but not one that somebod
 });
 
 test("the widgets of version 1.4 are updated without a flag, and the files next to them stay", (context) => {
-  const old = { "embed.js": 'customElements.define("quorate-sim", Old)', "playground_bg.wasm": "old", "figure.css": "old", "licenses.txt": "old" };
+  const old = { "embed.js": 'const locate=t=>new URL(t,import.meta.url)\nconst PLAYGROUND = undefined;\n', "playground_bg.wasm": "old", "figure.css": "old", "licenses.txt": "old" };
   const place = folder(context, { ...old, ...PROJECT });
   assertRefused(place, ["copy", ".", "--site"], Object.keys(PROJECT));
   assert.equal(place.quorate("copy", ".").status, 0);
   for (const file of Object.keys(old)) assert.notEqual(place.read(file), old[file]);
-  assertRefused(folder(context, { ...old, "embed.js": "somebody's script" }), ["copy", "."], ["embed.js", "figure.css"]);
+  assertRefused(folder(context, { ...old, "embed.js": 'document.querySelector("quorate-sim")' }), ["copy", "."], ["embed.js", "figure.css"]);
   assertRefused(folder(context, { ...old, "LICENSE-MIT": "Copyright Ann" }), ["copy", "."], ["LICENSE-MIT"]);
 });
 
@@ -116,4 +117,14 @@ test("a replaced file keeps its permissions, and a symbolic link stays one", (co
     assert.match(place.read(file), /^<svg/);
   }
   assert.equal(statSync(place.path("private.svg")).mode & 0o777, 0o600);
+});
+
+test("Ctrl+C leaves no temporary file", async (context) => {
+  const place = folder(context), watcher = watch(place.path("."));
+  const child = spawn("node", [PROGRAM, "copy", place.path("."), "--site"]);
+  watcher.on("change", (_, name) => name.endsWith(".tmp") && child.kill("SIGINT"));
+  await once(child, "exit");
+  watcher.close();
+  assert.ok(child.killed);
+  assert.deepEqual(place.all().filter((file) => file.includes(".tmp")), []);
 });

@@ -25,6 +25,11 @@ pub struct Text<'a> {
 pub enum Refusal {
     /// Says what the file is, and what to do about it.
     Binary(&'static str),
+    /// The file starts in one encoding, and has a line that isn't valid in it. Two different values could then look alike.
+    Mixed {
+        encoding: &'static str,
+        line: usize,
+    },
     KeysNeedUnicode,
 }
 
@@ -32,6 +37,10 @@ impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Refusal::Binary(kind) => write!(f, "This file is {kind}."),
+            Refusal::Mixed { encoding, line } => write!(
+                f,
+                "This file starts as {encoding}, but line {line} is damaged or has another encoding. Save it as UTF-8."
+            ),
             Refusal::KeysNeedUnicode => f.write_str(
                 "This file isn’t UTF-8, and a wrong guess would change the hashes. Save it as UTF-8.",
             ),
@@ -48,7 +57,11 @@ impl<'a> Text<'a> {
         guesser.feed(&bytes[..end], end == bytes.len());
         let guess = guesser.guess(Some(DOMAIN_HINT), Utf8Detection::Allow);
         // A byte order mark overrides the guess.
-        let (content, used, _) = guess.decode(bytes);
+        let (content, used, has_errors) = guess.decode(bytes);
+        if has_errors {
+            let before = content.split(char::REPLACEMENT_CHARACTER).next().unwrap_or_default();
+            return Err(Refusal::Mixed { encoding: used.name(), line: 1 + before.matches('\n').count() });
+        }
         let is_guessed = used == guess && used != UTF_8;
         Ok(Text { content, guessed: is_guessed.then(|| used.name()) })
     }
@@ -136,6 +149,15 @@ mod tests {
         assert_eq!(Text::read(&WINDOWS_1252.encode(&late).0).unwrap().content, late);
         let long = "€".repeat(GUESSED_BYTES);
         assert_eq!(Text::read(long.as_bytes()), Ok(Text { content: long.as_str().into(), guessed: None }));
+    }
+
+    #[test]
+    fn a_file_that_changes_its_encoding_is_refused_with_the_line() {
+        let long = format!("Köln\n{}\n", "x".repeat(2 * GUESSED_BYTES));
+        for (start, line) in [(long.as_str(), 3), ("\u{feff}", 1)] {
+            let bytes = [start.as_bytes(), b"caf\xe9 au lait"].concat();
+            assert_eq!(Text::read(&bytes), Err(Refusal::Mixed { encoding: "UTF-8", line }));
+        }
     }
 
     #[test]

@@ -179,7 +179,10 @@ pub(super) fn Share(ShareProps { state, views, name, on_text, on_close }: &Share
 fn text_error(close: &Callback<()>, on_text: &Callback<()>) -> Html {
     let close = close.clone();
     let on_text = on_text.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
+    let onclick = Callback::from(move |event: MouseEvent| {
+        if let Some(button) = event.target() {
+            crate::browser::announce(&button, "quorate-show-error", &wasm_bindgen::JsValue::NULL);
+        }
         close.emit(());
         on_text.emit(());
     });

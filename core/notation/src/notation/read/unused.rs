@@ -83,7 +83,10 @@ pub(super) fn warn(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remar
             continue;
         };
         let (why, allowed) = if is_replaced(source, entry) {
-            (": every setup has its own value".into(), "it above the setups, or in each of them".into())
+            (
+                ": every setup has its own value".into(),
+                "this line above the setups or in each of them, but not both".into(),
+            )
         } else if unused(scenario, &mention).is_some() {
             let setup = scenario.only_setup(mention.setup.unwrap_or(0).min(scenario.setup_count() - 1));
             hint(source, entry, &setup, &Mention { setup: None, ..mention })
