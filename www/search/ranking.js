@@ -31,7 +31,7 @@ import { pairsOf, split, termsOf } from "./words.js";
 /** @typedef {typeof FAMILIES[number]} Family */
 
 /** How much a word counts in each field. */
-const FIELDS = { title: 1.5, asks: 2.5, words: 1, text: 0.8, body: 0.5 };
+const FIELDS = { title: 1.5, asks: 4, words: 1, text: 0.8, body: 0.5 };
 /** A word counts in its best field, and with this share in the others. */
 const OTHER_FIELDS = 0.25;
 /** How much a related word counts, our word for a piece of jargon, and two words in a row. A typed technical word counts 1. */
