@@ -154,6 +154,11 @@ async function giveUp(text, what, lost, from) {
   root.hidden = true;
   const note = tell(text, what, lost, "Reload");
   note.lastElementChild.replaceWith(Object.assign(document.createElement("a"), { href: "../examples/", textContent: "Open an example" }));
+  // The note is now the whole page.
+  note.setAttribute("role", "main");
+  const heading = Object.assign(document.createElement("h1"), { textContent: text, tabIndex: -1 });
+  note.firstElementChild.replaceWith(heading);
+  heading.focus();
   (await load("rescue"))?.offerText(note, from);
 }
 
