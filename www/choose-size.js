@@ -90,7 +90,7 @@ function showSize(design, fields, answers) {
   part(".formula p").textContent = estimate.formula ?? estimate.text;
   const link = part(".formula a"), requests = numbers.writes + numbers.reads, mix = Math.round(1e6 * numbers.writes / requests);
   link.hidden = !estimate.settings || estimate.nodes > MAX_SIMULATED;
-  link.hash = `v=1&s=outgrown&cures=none&surge=0&nodes=${estimate.nodes}&${estimate.settings}`
+  link.hash = `v=2&s=outgrown&cures=none&surge=0&nodes=${estimate.nodes}&${estimate.settings}`
     + `&cap=${numbers.capacity}&rps=${requests}&mix=${mix}ppm`;
 }
 

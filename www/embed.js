@@ -258,8 +258,8 @@ class QuorateSim extends HTMLElement {
   }
 
   async toSVG(options) {
-    const js = await script("quorate.js");
-    await js.default({ module_or_path: locate("quorate_bg.wasm") });
+    const js = await script("module/quorate.js");
+    await js.default({ module_or_path: locate("module/quorate_bg.wasm") });
     return js.render(await this.#settled() ?? (this.scenario || textOf(this)), { ...options, picture: options?.picture ?? (this.getAttribute("picture") === "stage" ? "stage" : "shown") });
   }
 

@@ -68,6 +68,8 @@ function show(answer) {
     tool.classList.remove("starting", "other");
     const focused = document.activeElement;
     patch(tool, answer.elements, unsent);
+    const moved = tool.querySelector("a[data-forward]");
+    if (moved) return location.replace(moved.href);
     if (answer.command?.[0] !== "focus" && (focused.disabled || !focused.isConnected)) focusHeadline();
   }
   keepAddress(answer);

@@ -12,10 +12,10 @@ use quorate_causes::causes::review;
 use quorate_model::{
     consistency::Verdict,
     results::{Engines, Run, Runner},
-    scenario::{Edit, Scenario, key},
+    scenario::{Edit, Scenario, Text, key},
     trace::{Ended, Names, OpAt, OpKind, Outcome, Trace, time_text},
 };
-use quorate_notation::notation::{Remark, answer, expect_line, from_text};
+use quorate_notation::notation::{Remark, answer, expectation_words, from_text};
 use quorate_story::observer_of;
 
 /// Runs every setup of a text, with any kind of replication. `docs/notation.md` describes the text.
@@ -30,11 +30,11 @@ pub fn run(text: &str) -> Result<Report, Error> {
     let count = if is_played { Runner::setups(&scenario) } else { 0 };
     let setups = (0..count).map(|at| Setup::new(&scenario, at)).collect::<Result<_, _>>().map_err(Error)?;
     let narration = scenario.narration();
-    let answers = scenario.expected().into_iter().zip(review(&observer_of, &scenario).answers);
+    let answers = scenario.expectations().iter().zip(review(&observer_of, &scenario).answers);
     let expectations = answers.map(|(expected, found)| Check {
-        name: expect_line(narration, &expected),
+        name: expectation_words(narration, expected),
         passed: found.is_met(),
-        sentence: answer(&scenario, &expected, &found, time_text),
+        sentence: answer(&scenario, expected, &found, time_text),
     });
     let warnings = reading.warnings.iter().map(located).collect();
     Ok(Report { expectations: expectations.collect(), warnings, setups, scenario })
@@ -87,7 +87,7 @@ impl Report {
 
     /// The names of the nodes on which the first setup places a key. They include nodes that are down.
     pub fn replicas_of(&self, key: &str) -> Result<Vec<String>, Error> {
-        let edits = [Edit::set(key::SHOW, "racks"), Edit::set(key::PICK, crate::scenario::Text::escape(key))];
+        let edits = [Edit::set(key::SHOW, "racks"), Edit::set(key::PICK, Text::escape(key))];
         let run = Run::with(Engines::RACKS, self.scenario.with_edits(&edits).map_err(Error)?);
         let placed = run.racks().and_then(|racks| Some((racks, racks.followed()?)));
         let (racks, partition) = placed.ok_or_else(|| Error("no partition has this key".into()))?;

@@ -34,7 +34,7 @@ fn main() -> std::io::Result<()> {
     std::fs::create_dir_all(&out)?;
     let given: Vec<(String, String)> =
         (1..).zip(arguments).map(|(at, address)| (at.to_string(), address)).collect();
-    let examples = preset::all().map(|preset| (preset.id.into(), format!("v=1&s={}", preset.id)));
+    let examples = preset::all().map(|preset| (preset.id.into(), format!("v=2&s={}", preset.id)));
     let addresses = if given.is_empty() { examples.collect() } else { given };
     for (name, address) in addresses {
         let results = catalog::results_for(Shared::new(Run::new(parse(&address).scenario)));

@@ -9,7 +9,7 @@ use quorate_model::{
 fn main() {
     let given: Vec<String> = std::env::args().skip(1).collect();
     let addresses = if given.is_empty() {
-        preset::all().map(|preset| format!("v=1&s={}", preset.id)).collect()
+        preset::all().map(|preset| format!("v=2&s={}", preset.id)).collect()
     } else {
         given
     };

@@ -4,13 +4,13 @@
 /** @typedef {{ line: number, cells: string[] }} Row */
 
 /** A link anywhere in a text. It is a URL, or starts with its version. */
-const LINK = /https?:\/\/[^\s"',;<>]+|(?<![\w=&.-])#?v=1&[^\s"',;<>]+/;
-const SCENARIO = /[#?]v=1&|(^|[\s,;"])v=1&/;
+const LINK = /https?:\/\/[^\s"',;<>]+|(?<![\w=&.-])#?v=\d&[^\s"',;<>]+/;
+const SCENARIO = /[#?]v=\d&|(^|[\s,;"])v=\d&/;
 /** What a column of names may be called, unless it is one of the others. */
 const NAME = /name|student|pupil|participant|nom\b|nombre/i, NO_NAME = /user ?name|file ?name|course|assignment|\bid\b|number/i;
 
 /** @param {string} line */
-const isComment = (line) => /^#(?!v=1&)/.test(line.trim());
+const isComment = (line) => /^#(?!v=\d&)/.test(line.trim());
 
 /**
  * True if a file has links, and isn't itself a scenario.
@@ -46,7 +46,7 @@ function rowsOf(text, separator) {
  * @param {string} text
  */
 function separatorOf(text) {
-  const link = /([,;\t]) *"?[^\s",;]*v=1&/.exec(text) ?? /v=1&[^\s",;]*"? *([,;\t])/.exec(text);
+  const link = /([,;\t]) *"?[^\s",;]*v=\d&/.exec(text) ?? /v=\d&[^\s",;]*"? *([,;\t])/.exec(text);
   return (/^"?sep=([,;\t|])/i.exec(text) ?? link)?.[1] ?? ",";
 }
 

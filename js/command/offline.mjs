@@ -7,8 +7,8 @@ const BUILD = /^const BUILD = (.*?);?$/m;
 
 export const hash = (/** @type {Buffer | string} */ bytes) => `sha256-${createHash("sha256").update(bytes).digest("base64")}`;
 
-/** True for the files that the worker keeps for use offline. */
-export const isKept = (/** @type {string} */ file) => file !== WORKER && !/^module\/|preview\.(png|svg)$|\.d\.ts$/.test(file);
+/** True for the files that the worker keeps for use offline. `toSVG()` needs the module. */
+const isKept = (/** @type {string} */ file) => file !== WORKER && !/^module\/(?!quorate\.js|quorate_bg)|preview\.(png|svg)$|\.d\.ts$/.test(file);
 
 /**
  * The worker's script with the hash of each file, so its own text changes with every build.

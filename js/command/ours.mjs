@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { extname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { WORKER, hash, hashesIn, isKept } from "./offline.mjs";
+import { WORKER, hash, hashesIn } from "./offline.mjs";
 import { statusOf } from "./output.mjs";
 import { Refusal, SITE } from "./result.mjs";
 
@@ -11,6 +11,8 @@ export const LIST = ".quorate-files.json";
 
 /** The files of the widgets of version 1.4, except the icon and the two licences, which still have the same content. */
 const OF_WIDGETS = /^(embed\.js|blocks\.js|prose\.js|playground\.js|playground_bg\.wasm|figure\.css|licenses\.txt|parts\/\d+\.wasm|(still|embed)\/.*)$/;
+/** The offline worker of version 1.4 has no hash of these files of the site, so their names must do. */
+const UNHASHED = /^module\/|^offline-worker\.js$|preview\.png$|\.d\.ts$/;
 /** The first two lines of our embed.js. */
 const SCRIPT_MARK = /^const locate ?=.*\r?\nconst PLAYGROUND ?=/m;
 /** The comment in the head of our HTML file. Further down, it would belong to a figure that somebody pasted into their page. */
@@ -63,8 +65,7 @@ function recognizerOfOldFiles(folder) {
   return (file, bytes) => {
     if (hasWidgets && OF_WIDGETS.test(file)) return true;
     if (!hashes) return false;
-    // The worker has no hash of the files that it doesn't keep, so their names must do.
-    return !isKept(file) || [hash(bytes), fingerprint(bytes)].includes(hashes[file]);
+    return UNHASHED.test(file) || [hash(bytes), fingerprint(bytes)].includes(hashes[file]);
   };
 }
 

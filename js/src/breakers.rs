@@ -167,7 +167,7 @@ mod tests {
     use super::*;
     use crate::read::read;
 
-    const SIX: &str = "v=1&s=ring&nodes=6&racks=3&scheme=slots&parts=6&rf=3&show=ring&down=n1";
+    const SIX: &str = "v=2&s=ring&nodes=6&racks=3&scheme=slots&parts=6&rf=3&show=ring&down=n1";
 
     fn breakers(address: &str, options: &str) -> Result<Breakers, ApiError> {
         read(options).and_then(|options| Breakers::new(Address::Text(address.into()), options))
@@ -188,7 +188,7 @@ mod tests {
 
     #[test]
     fn long_counts_are_digits_and_endless_ones_estimates() {
-        let hundred = "v=1&s=ring&nodes=100&vnodes=1&rf=3&hash=md5";
+        let hundred = "v=2&s=ring&nodes=100&vnodes=1&rf=3&hash=md5";
         let half = breakers(hundred, r#"{"level": "all", "size": 50}"#).unwrap();
         assert_eq!(half.total, Some(Count::Digits("100891344545564193334812497256".into())));
         let some = breakers(hundred, r#"{"level": "one", "size": 20}"#).unwrap();

@@ -109,7 +109,7 @@ pub struct Odds {
 #[serde(rename_all = "camelCase")]
 pub struct Experiment {
     replication: ReplicationKind,
-    /// The version of the simulated node and client behaviour: `1`, unless the address has `model`.
+    /// Always `5`. An address may have `model`, which changes nothing.
     model: String,
     /// One to three sets of rules to compare. Each runs the same script.
     modes: Vec<ModeRules>,
@@ -252,7 +252,7 @@ pub enum ScenarioKeys {
 /// Parses a playground address. It never throws for a string argument: problems are reported in `errors`.
 ///
 /// ```js
-/// parse("v=1&s=quarter&vnodes=0").errors[0].message // → "vnodes=0 must be between 1 and 1,024"
+/// parse("v=2&s=quarter&vnodes=0").errors[0].message // → "vnodes=0 must be between 1 and 1,024"
 /// ```
 #[wasm_bindgen]
 pub fn parse(address: Ts<Address>) -> Answer<Parsed> {
@@ -328,7 +328,7 @@ impl Experiment {
         let line = |line: &scenario::ScriptLine| ScriptLine { at_ns: line.at_ns, act: line.verb.words() };
         Experiment {
             replication: experiment.replication().into(),
-            model: scenario.setting(key::MODEL),
+            model: quorate_model::migrate::MODEL.into(),
             modes: (1..=experiment.modes().len()).map(|mode| ModeRules::new(scenario, mode)).collect(),
             links: experiment.links().iter().map(scenario::LinkRule::words).collect(),
             loss_ppm: experiment.loss_ppm(),
@@ -473,8 +473,8 @@ mod tests {
 
     #[test]
     fn an_address_is_read_as_far_as_possible() {
-        let parsed = parsed("#v=1&s=quarter&vnodes=0&keys=5");
-        assert_eq!(parsed["address"], "v=1&s=quarter&keys=5");
+        let parsed = parsed("#v=2&s=quarter&vnodes=0&keys=5");
+        assert_eq!(parsed["address"], "v=2&s=quarter&keys=5");
         assert_eq!(parsed["scenario"]["keys"], json!({ "count": 5, "prefix": "user:", "seed": "0" }));
         let node = &parsed["scenario"]["now"]["nodes"][0];
         assert_eq!(
@@ -489,7 +489,7 @@ mod tests {
 
     #[test]
     fn what_happens_over_time_is_in_words_and_nanoseconds() {
-        let address = "v=1&s=cassandra-racks&ack2=semi.1&link=all.exp.2ms_n1.n2.const.80ms&skew=n1.-30ms&disk=n2.9ms&do=150.kill.n3&at=1s";
+        let address = "v=2&s=cassandra-racks&ack2=semi.1&link=all.exp.2ms_n1.n2.const.80ms&skew=n1.-30ms&disk=n2.9ms&do=150.kill.n3&at=1s";
         let experiment = &parsed(address)["scenario"]["experiment"];
         let acks: Vec<_> =
             experiment["modes"].as_array().unwrap().iter().map(|rules| &rules["ack"]).collect();
@@ -507,14 +507,14 @@ mod tests {
 
     #[test]
     fn an_event_about_a_missing_node_is_reported_and_kept() {
-        let parsed = parsed("v=1&s=crash-modes&do=10.kill.n9");
+        let parsed = parsed("v=2&s=crash-modes&do=10.kill.n9");
         let message = "do=10.kill.n9 names n9, which is not in the cluster, so the event is ignored: add it to the \
                        cluster, or change the event";
         let error =
             json!({ "code": "node", "field": "do", "value": "10.kill.n9", "message": message, "hint": null });
         assert_eq!(parsed["errors"], json!([error]));
-        assert_eq!(parsed["address"], "v=1&s=crash-modes&do=10.kill.n9");
-        assert_eq!(scenario::parse("v=1&s=crash-modes&do=10.kill.n9").problems, []);
+        assert_eq!(parsed["address"], "v=2&s=crash-modes&do=10.kill.n9");
+        assert_eq!(scenario::parse("v=2&s=crash-modes&do=10.kill.n9").problems, []);
     }
 
     #[test]
@@ -530,7 +530,7 @@ mod tests {
             ("add.n4", "n4, which is"),
             ("rm.n4", "n4, which is"),
         ] {
-            let messages = messages(&format!("v=1&s=crash-modes&do=1.kill.n1_10.{event}"));
+            let messages = messages(&format!("v=2&s=crash-modes&do=1.kill.n1_10.{event}"));
             assert!(
                 messages.len() == 1 && messages[0].contains(&format!(" names {absent} ")),
                 "{event}: {messages:?}"
@@ -540,7 +540,7 @@ mod tests {
 
     #[test]
     fn an_event_of_the_example_says_where_it_comes_from() {
-        let messages = messages("v=1&s=three-servers&nodes=1");
+        let messages = messages("v=2&s=three-servers&nodes=1");
         assert_eq!(messages.len(), 1);
         assert!(
             messages[0].starts_with("do=740.put.x.2.n2 comes from the example and names n2, "),
@@ -550,21 +550,21 @@ mod tests {
 
     #[test]
     fn a_node_that_hot_spots_adds_exists_from_then_on() {
-        assert_eq!(messages("v=1&s=likes&do=10s.add.n30_20s.kill.n30"), [""; 0]);
-        assert_eq!(messages("v=1&s=likes&do=10s.kill.n30_20s.add.n30").len(), 1);
+        assert_eq!(messages("v=2&s=likes&do=10s.add.n30_20s.kill.n30"), [""; 0]);
+        assert_eq!(messages("v=2&s=likes&do=10s.kill.n30_20s.add.n30").len(), 1);
     }
 
     #[test]
     fn no_example_has_an_event_without_its_node() {
         for preset in scenario::preset::all() {
-            assert_eq!(messages(&format!("v=1&s={}", preset.id)), [""; 0]);
+            assert_eq!(messages(&format!("v=2&s={}", preset.id)), [""; 0]);
         }
     }
 
     #[test]
     fn events_count_towards_the_limit_of_errors() {
         let events: Vec<String> = (1..=20).map(|ms| format!("{ms}.kill.n9")).collect();
-        let messages = messages(&format!("v=1&s=crash-modes&vnodes=0&do={}", events.join("_")));
+        let messages = messages(&format!("v=2&s=crash-modes&vnodes=0&do={}", events.join("_")));
         assert_eq!((messages.len(), messages[16].as_str()), (17, "There are 5 more problems"));
     }
 
@@ -577,7 +577,7 @@ mod tests {
 
     #[test]
     fn keys_of_a_file_are_named_by_their_digest() {
-        let keys = &parsed("v=1&s=ring&file=3.00c0ffee00c0ffee")["scenario"]["keys"];
+        let keys = &parsed("v=2&s=ring&file=3.00c0ffee00c0ffee")["scenario"]["keys"];
         assert_eq!(keys, &json!({ "count": 3, "file": "00c0ffee00c0ffee" }));
     }
 }

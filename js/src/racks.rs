@@ -93,7 +93,7 @@ mod tests {
 
     #[test]
     fn ids_name_nodes_racks_data_centres_and_regions() {
-        let run = run("v=1&s=ring&nodes=6&racks=3&dcs=2");
+        let run = run("v=2&s=ring&nodes=6&racks=3&dcs=2");
         let cluster = run.scenario().now();
         for id in ["n6", "r3", "d2", "g1"] {
             assert_eq!(units(cluster, id).unwrap()[0].to_string(), id);
@@ -106,7 +106,7 @@ mod tests {
 
     #[test]
     fn racks_with_the_same_number_have_longer_ids() {
-        let run = run("v=1&s=ring&nodes=d1.r1.n1_d1.r2.n2_d2.r1.n3_d2.r1.n4");
+        let run = run("v=2&s=ring&nodes=d1.r1.n1_d1.r2.n2_d2.r1.n3_d2.r1.n4");
         let cluster = run.scenario().now();
         let ids: Vec<String> = cluster.sites().iter().map(|site| rack_id(cluster, *site)).collect();
         assert_eq!(ids, ["d1.r1", "r2", "d2.r1"]);

@@ -5,16 +5,13 @@ use crate::error::{ApiError, ErrorCode, nearest};
 use crate::read_cluster::ClusterOutput;
 use crate::value::Value;
 use quorate_model::real_systems::{ClusterSize, ConfigReport, LineEffect, SYSTEMS, SystemConfig, find};
-use quorate_model::{
-    scenario::default_behaviour,
-    util::{Named, either},
-};
+use quorate_model::util::either;
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 /// It has no system and no events, so nothing runs.
-const EMPTY: &str = "v=1&s=blank";
+const EMPTY: &str = "v=2&s=blank";
 
 /// The options of `readConfig`.
 #[derive(Deserialize, Tsify)]
@@ -82,8 +79,8 @@ fn read(text: &str, options: &ReadConfigOptions) -> Result<ConfigReading, ApiErr
         ConfigReport::read(&[], text, &SystemConfig::new(system), None);
     let size =
         size.filter(|it| *it != ClusterSize::USUAL).map_or_default(|it| it.address(file.chosen.system()));
-    let ([system, settings], model) = (file.chosen.address(), default_behaviour(true).id());
-    let address = format!("v=1&s=crash-modes&modes=1&model={model}{size}&sys={system}&set={settings}");
+    let [system, settings] = file.chosen.address();
+    let address = format!("v=2&s=crash-modes&modes=1{size}&sys={system}&set={settings}");
     let address = if refusal.is_none() { address } else { EMPTY.into() };
     let (mut used, mut ignored, mut problems) = (Vec::new(), Vec::new(), Vec::new());
     let nothing = file

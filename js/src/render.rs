@@ -205,12 +205,12 @@ mod tests {
     }
 
     fn ring(options: &str) -> Svg {
-        svg(&Address::Text("v=1&s=ring&theme=dark".into()), options).unwrap()
+        svg(&Address::Text("v=2&s=ring&theme=dark".into()), options).unwrap()
     }
 
     #[test]
     fn a_cluster_without_a_ring_is_not_drawn_as_an_empty_one() {
-        let cart = Address::Text("v=1&s=cart".into());
+        let cart = Address::Text("v=2&s=cart".into());
         assert_eq!(svg(&cart, "{}").unwrap(), svg(&cart, r#"{"picture": "sequence"}"#).unwrap());
     }
 

@@ -100,9 +100,7 @@ pub struct Searched {
 pub struct SearchedLevel {
     stories: Digits,
     held: Digits,
-    /// Nothing went wrong, but nothing tested the guarantee either. For example, no write succeeded, so none could be lost. Or a
-    /// leader of PostgreSQL or Redis had a long pause, after which a real one can lose writes. Or the address has an older `model`,
-    /// and the corrected one breaks the guarantee.
+    /// Nothing went wrong, but nothing tested the guarantee either. For example, no write succeeded, so none could be lost.
     untested: Digits,
     violated: Digits,
     /// Runs that the check couldn't decide. For `acknowledged-kept`, this means that a write exists only on nodes that are down.

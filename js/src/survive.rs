@@ -148,7 +148,7 @@ impl Held {
 mod tests {
     use super::*;
 
-    const SIX: &str = "v=1&s=ring&nodes=6&racks=3&vnodes=1&rf=3&place=nts&down=n1";
+    const SIX: &str = "v=2&s=ring&nodes=6&racks=3&vnodes=1&rf=3&place=nts&down=n1";
 
     fn survived(down: Option<&[&str]>) -> Survived {
         let down: Option<Vec<String>> = down.map(|ids| ids.iter().map(|id| (*id).to_owned()).collect());
@@ -175,7 +175,7 @@ mod tests {
 
     #[test]
     fn an_impossible_placement_is_refused_as_the_system_does() {
-        let error = Survived::new(Address::Text("v=1&s=ring&nodes=3&rf=d1.3".into()), None).unwrap_err();
+        let error = Survived::new(Address::Text("v=2&s=ring&nodes=3&rf=d1.3".into()), None).unwrap_err();
         assert!(error.field == "address" && error.message.contains("single number of copies"), "{error}");
     }
 }

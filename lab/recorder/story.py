@@ -9,8 +9,7 @@ from .errors import LabError
 
 # The fields that the lab plays on every system, and the values that it accepts for each.
 FIELDS = {
-    "v": "1",
-    "model": r"\d+",
+    "v": "2",
     "show": ".*",
     # The versions that the lab has. Others have other defaults.
     "sys": r"cassandra.5-0|elasticsearch.[89]|etcd.3-4|galera.4|kafka.4-1|mariadb.10-11|mongodb.8-0|mysql.9-x"

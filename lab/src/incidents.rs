@@ -1,4 +1,4 @@
-//! One take of each recorded incident, packed small enough for the page "Real systems". `lab/incidents.txt` is written from the
+//! One take of each recorded incident, packed small enough for the playground. `lab/incidents.txt` is written from the
 //! takes by `cargo xtask bless`.
 //!
 //! An incident has one line, with tabs between its fields. Requests, reigns and contents are lists with `;` between their items.

@@ -6,6 +6,7 @@
 //!            └─ simulator ────────▶ Trace ─▶ Seen ─┘
 //! ```
 
+mod beside;
 pub mod drawn;
 pub mod incidents;
 mod seen;
@@ -13,6 +14,7 @@ mod story;
 mod summary;
 mod take;
 
+pub use beside::{Beside, Pair};
 pub use seen::{Kind, Reign, Request, Seen};
 pub use story::{Comparison, Story};
 pub use summary::{Disagreement, Summary};

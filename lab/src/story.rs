@@ -8,7 +8,6 @@ use crate::{
 };
 use quorate_cases::{Case, varied};
 use quorate_model::{
-    protocol::Behaviour,
     real_systems::System,
     results::Runner,
     scenario::Scenario,
@@ -90,9 +89,6 @@ impl Story {
             .map(|error| format!("{}, line {}: {}", file.display(), error.line, error.message));
         let scenario = reading.scenario.ok_or_else(|| errors.collect::<Vec<_>>().join("\n"))?;
         let experiment = scenario.experiment();
-        if experiment.behaviour() < Behaviour::V4 {
-            return Err(format!("{}: a story needs behaviour 4 or later", file.display()));
-        }
         if let Some((at, why)) = experiment.ignored_lines(scenario.now()).first() {
             let line = experiment.script_lines()[*at].line();
             return Err(format!("{}: the simulator ignores {line}, which {why}", file.display()));
@@ -112,12 +108,17 @@ impl Story {
         let with_raft = WITH_RAFT
             .into_iter()
             .filter(|_| self.scenario.experiment().traits().has_elections && self.system().is_none());
-        let mut keys: Vec<&str> =
-            given.filter(|key| !TELLING.contains(key)).chain(ALWAYS).chain(with_raft).collect();
+        let elections = self.system().filter(|system| system.id == "elasticsearch").map(|_| "elected-master");
+        let mut keys: Vec<&str> = given
+            .filter(|key| !TELLING.contains(key))
+            .chain(ALWAYS)
+            .chain(with_raft)
+            .chain(elections)
+            .collect();
         keys.sort_unstable();
         keys.dedup();
         keys.iter()
-            .fold("v=1".into(), |address, key| format!("{address}&{key}={}", self.scenario.setting(key)))
+            .fold("v=2".into(), |address, key| format!("{address}&{key}={}", self.scenario.setting(key)))
     }
 
     pub fn take_file(&self, number: usize) -> PathBuf {

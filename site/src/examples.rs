@@ -36,12 +36,11 @@ pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
 }
 
 pub(crate) fn thumbnails() -> impl Iterator<Item = Outcome<File>> {
-    let file = |id| Ok((format!("examples/{id}/tile.svg"), thumbnail::file(&format!("v=1&s={id}"))?));
+    let file = |id| Ok((format!("examples/{id}/tile.svg"), thumbnail::file(&format!("v=2&s={id}"))?));
     FEATURED.into_iter().map(file)
 }
 
 pub(crate) fn own_pages() -> impl Iterator<Item = Outcome<DrawnPage>> {
-    preset::all().map(|it| {
-        DrawnPage::new(format!("examples/{}/", it.id), [it.title, it.about], it.scenario().opened())
-    })
+    preset::all()
+        .map(|it| DrawnPage::new(format!("examples/{}/", it.id), [it.title, it.about], it.scenario()))
 }

@@ -22,7 +22,7 @@ const FOOTER: [(&str, &str); 5] = [
     ("security/", "Security"),
 ];
 /// Pages that belong to the header's tools section.
-const TOOLS: [&str; 6] = ["break/", "cluster/", "history/", "keys/", "report/", "choose/"];
+const TOOLS: [&str; 5] = ["cluster/", "history/", "keys/", "report/", "choose/"];
 /// The playground's path. This crate links to that page but doesn't generate it.
 const PLAYGROUND: &str = "play/";
 

@@ -12,7 +12,7 @@ use crate::scene::{Scene, inline};
 use crate::{File, Outcome, Page, failures, scenario};
 
 /// The run on the stage. The playground opens with the same one.
-const STAGED: &str = "v=1&s=booking";
+const STAGED: &str = "v=2&s=booking";
 /// The films' names and rooms, as `www/home.css` expects them.
 const FILMS: [(&str, Room); 2] = [
     ("stage", Room { width: 720.0, height: Some(440.0) }),
@@ -36,13 +36,13 @@ const QUESTIONS: [Question; 3] = [
     Question {
         title: "Should a write wait?",
         advice: "Drag a crash through three kinds of replication.",
-        address: "v=1&s=one-crash&modes=2&labels=1.Asynchronous_2.Semi-2dsynchronous",
+        address: "v=2&s=one-crash&modes=2&labels=1.Asynchronous_2.Semi-2dsynchronous",
         example: Some("one-crash"),
     },
     Question {
         title: "How many keys move?",
         advice: "Add a node to a hash ring.",
-        address: "v=1&s=quarter&rf=1",
+        address: "v=2&s=quarter&rf=1",
         example: Some("quarter"),
     },
     Question {
@@ -53,14 +53,14 @@ const QUESTIONS: [Question; 3] = [
     },
 ];
 /// Some partitions have two of their three replicas in the rack that is down.
-const UNEVEN_RACKS: &str = "v=1&s=rack-loss&nodes=d1.r1.n1_d1.r1.n2_d1.r1.n3_d1.r2.n4_d1.r3.n5_d1.r3.n6\
+const UNEVEN_RACKS: &str = "v=2&s=rack-loss&nodes=d1.r1.n1_d1.r1.n2_d1.r1.n3_d1.r2.n4_d1.r3.n5_d1.r3.n6\
                             &names=n1.A_n2.B_n3.C_n4.D_n5.E_n6.F_r1.North_r2.Middle_r3.South\
                             &assign=p1.n6.n2.n3_p2.n4.n1.n5_p3.n6.n2.n3_p4.n5.n1.n4";
 /// As wide as a phone's tile.
 const QUESTION_ROOM: Room = Room { width: 350.0, height: Some(350.0) };
 
 fn stage() -> Outcome<Stage> {
-    Scene::new(scenario(STAGED)?.opened())?.stage().ok_or_else(|| "the home page has no stage".into())
+    Scene::new(scenario(STAGED)?)?.stage().ok_or_else(|| "the home page has no stage".into())
 }
 
 /// The last still before anything fails. What comes before only fills the nodes.
@@ -118,7 +118,7 @@ pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
     let story = told.map(|cue| cue.sentence.as_str()).collect::<Vec<_>>().join(" ");
     let question = |Question { title, advice, address, example }| {
         let link = example.map_or_else(|| format!("play/#{address}"), |id| format!("examples/{id}/"));
-        let picture = inline(Scene::new(scenario(address)?.opened())?.picture(QUESTION_ROOM)?);
+        let picture = inline(Scene::new(scenario(address)?)?.picture(QUESTION_ROOM)?);
         Ok(context! { title, advice, link, picture })
     };
     let seconds = stage.seconds(stage.fact()) - stage.seconds(opening(&stage));

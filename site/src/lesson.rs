@@ -157,7 +157,7 @@ fn with_runs(document: &Document, text: &str) -> Outcome<String> {
     text.lines().map(linked).collect()
 }
 
-/// Evaluates a placeholder defined in the front matter, such as `moved before: moved in v=1&s=quarter`.
+/// Evaluates a placeholder defined in the front matter, such as `moved before: moved in v=2&s=quarter`.
 fn defined(document: &Document, name: &str) -> Outcome<String> {
     let (number, address) = definition(document, name)?;
     let run = Run::new(scenario(address)?);

@@ -12,13 +12,12 @@ use quorate_figures::text::in_words_of;
 use quorate_model::real_systems::{
     ELECTED, Incident, MULTI_LEADER, SYSTEMS, System, SystemConfig, all, placement,
 };
-use quorate_model::scenario::{Example, Pane, default_behaviour, preset};
-use quorate_model::util::Named;
+use quorate_model::scenario::{Example, Pane, preset};
 
 use crate::challenges::Posed;
 use crate::markdown::Document;
 use crate::path::{Lesson, sketch};
-use crate::{Page, failures, markdown, sources, systems};
+use crate::{Page, failures, markdown, sources};
 
 /// List pages, whose items are already indexed individually. The lists themselves would match nearly every query.
 const LISTS: [&str; 6] = ["", "challenges/", "examples/", "glossary/", "learn/", "tools/"];
@@ -121,7 +120,7 @@ fn of_term(term: &Term) -> Value {
 }
 
 fn of_example(preset: &'static Example, cases: &[Case]) -> Value {
-    let address = format!("play/#{}", preset.scenario().opened().address());
+    let address = format!("play/#{}", preset.scenario().address());
     let asks = asks(cases.iter().find(|case| case.id() == preset.id));
     context! { asks, ..entry("Example", preset.title, preset.about, &address, &keywords(preset)) }
 }
@@ -166,10 +165,7 @@ fn keywords(preset: &'static Example) -> String {
 
 /// The system itself, and each of its incidents.
 fn of_system(system: &'static System, cases: &[Case]) -> Vec<Value> {
-    let address = |incident| match systems::link(system, incident) {
-        link if link.starts_with('#') => format!("systems/{link}"),
-        link => link.trim_start_matches("../").into(),
-    };
+    let address = |incident: &Incident| format!("play/#{}", incident.address(system));
     let incident = |incident: &'static Incident| {
         let chosen = SystemConfig::new(system).with_settings(incident.set);
         let settings = chosen.changes().flat_map(|(name, value)| [name, value]);
@@ -180,7 +176,7 @@ fn of_system(system: &'static System, cases: &[Case]) -> Vec<Value> {
         context! { asks, ..entry(&kind, &title, incident.outcome, &address(incident), &words.join(" ")) }
     };
     let (own, kind) = if SYSTEMS.contains(&system) {
-        (format!("systems/#sys={}&model={}", system.id, default_behaviour(true).id()), "")
+        (format!("systems/#v=2&s=blank&sys={}&symptom=all", system.id), "")
     } else {
         (
             address(&system.manual().incidents[0]),
@@ -202,7 +198,7 @@ fn of_shared_incident(case: &Case) -> Option<Value> {
     };
     let suited: Vec<_> = all().filter(|_| case.group().starts_with("any-")).filter_map(shared).collect();
     let (system, incident) = *suited.first()?;
-    let address = format!("systems/{}", systems::link(system, incident));
+    let address = format!("play/#{}", incident.address(system));
     let entry =
         entry("Incident", title, "See what happens, and try it with your own settings.", &address, "");
     let suits: Vec<&str> = suited.iter().map(|(system, _)| system.id).collect();

@@ -9,7 +9,6 @@ use quorate_model::real_systems::{
     Values, all,
 };
 use quorate_tool_systems::asking;
-pub(crate) use quorate_tool_systems::systems::link;
 
 use crate::frame::Templates;
 use crate::tools::ToolPage;
@@ -47,7 +46,7 @@ fn reference(system: &'static System) -> Value {
     let source = |source: &Source| context! { title => source.title, url => source.url };
     let incident = |incident: &Incident| {
         context! {
-            link => Value::from_safe_string(link(system, incident).replace('&', "&amp;")),
+            link => Value::from_safe_string(format!("../play/#{}", incident.address(system)).replace('&', "&amp;")),
             title => in_words_of(system.words, incident.title),
             outcome => text(incident.outcome),
             source => source(&incident.source),

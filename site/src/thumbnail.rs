@@ -18,7 +18,7 @@ const BLEED: f64 = 2000.0;
 
 /// An SVG document for `<img>`. It follows the reader's theme, and centres itself in any size.
 pub(crate) fn file(address: &str) -> Outcome<String> {
-    of_scene(&Scene::new(scenario(address)?.opened())?)
+    of_scene(&Scene::new(scenario(address)?)?)
 }
 
 /// The tile and the link preview of the page in `folder`.

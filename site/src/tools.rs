@@ -6,19 +6,12 @@ use quorate_figures::tool::Tool;
 use quorate_tool_cluster::cluster;
 use quorate_tool_histories::history_check;
 use quorate_tool_keys::keys;
-use quorate_tool_systems::{breaking, report};
+use quorate_tool_systems::report;
 
 use crate::frame::Templates;
 use crate::path::{self, Lesson};
 use crate::{Outcome, Page};
 
-const BREAK: ToolPage = ToolPage {
-    name: "break",
-    title: "Break a guarantee",
-    description: "Pick a guarantee and a cluster. Quorate searches for the fewest failures that break it, and tells the story step by step.",
-    posters: ["lost-writes", "split-brain", "synchronous-or-asynchronous", "quorums"],
-    files: &["tool.css", "break.css"],
-};
 const CLUSTER: ToolPage = ToolPage {
     name: "cluster",
     title: "Check your own cluster",
@@ -48,11 +41,10 @@ const REPORT: ToolPage = ToolPage {
     files: &["tool.css", "paper.css", "report.css"],
 };
 
-/// The tools index, and a page for each tool. "Real systems" is built separately, because its page has an extra list.
+/// The tools index, and a page for each tool. "What can go wrong?" is built separately, because its page has an extra list.
 pub(crate) fn pages(templates: &Templates, lessons: &[Lesson]) -> Outcome<Vec<Page>> {
     Ok(vec![
         list(templates, lessons)?,
-        BREAK.showing(&breaking::Page::default(), templates)?,
         CLUSTER.showing(&cluster::Page::default(), templates)?,
         HISTORY.showing(&history_check::Page::default(), templates)?,
         KEYS.showing(&keys::Page::default(), templates)?,

@@ -34,18 +34,18 @@ fn of_racks() -> impl Iterator<Item = &'static Example> {
 /// Checks the examples in one theme and at one width. The sample is the first example of each kind. A run of axe takes a second, so
 /// it only checks those, and in a sample each of them in only one of the two tests.
 fn faultless((width, height): (u32, u32), least_share: f64, theme: Theme) -> Outcome {
-    let reader = Reader::open("v=1")?;
+    let reader = Reader::open("v=2")?;
     reader.size(width, height)?;
     reader.prefers(theme, true)?;
     let mut seen = BTreeSet::new();
     for Example { id, .. } in preset::all() {
-        let scenario = parse(&format!("v=1&s={id}")).scenario;
+        let scenario = parse(&format!("v=2&s={id}")).scenario;
         let replication = format!("{:?}", scenario.experiment().replication());
         let is_new_kind = seen.insert((scenario.show().words(), replication, scenario.modes().len()));
         if !is_new_kind && !bulk::is_long() {
             continue;
         }
-        reader.follow_here(&format!("v=1&s={id}"))?;
+        reader.follow_here(&format!("v=2&s={id}"))?;
         let what = |failure| Failure::new(format!("{id} at {width}, {}: {failure:?}", theme.name()));
         reader.check().map_err(what)?;
         assert_eq!(reader.js(ILLEGIBLE)?, json!([]), "{id} at {width}");
@@ -69,7 +69,7 @@ fn examples_fill_the_window_and_are_accessible_on_narrow_screens() -> Outcome {
 
 #[test]
 fn menus_and_dialogs_are_accessible() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter&frob=1")?;
+    let reader = Reader::open("v=2&s=quarter&frob=1")?;
     reader.check_access()?;
     reader.reveal(".exact summary")?.click()?;
     reader.reveal(".tables > summary")?.click()?;
@@ -106,19 +106,19 @@ fn fits(address: &str, opened: &str) -> Outcome {
 
 #[test]
 fn nothing_scrolls_sideways_at_320_pixels() -> Outcome {
-    fits("v=1&s=thousand", ".exact summary")?;
-    fits("v=1&vnodes=99999999999999999999999999", "button[name=keys]")
+    fits("v=2&s=thousand", ".exact summary")?;
+    fits("v=2&vnodes=99999999999999999999999999", "button[name=keys]")
 }
 
 #[test]
 fn racks_never_scroll_sideways_at_any_width_or_text_size() -> Outcome {
-    let reader = Reader::open("v=1")?;
+    let reader = Reader::open("v=2")?;
     for (turn, (width, text)) in
         [(320, "normal"), (320, "large"), (768, "large"), (1280, "large")].into_iter().enumerate()
     {
         reader.width(width)?;
         for (_, preset) in (turn..).zip(of_racks()).filter(|(at, _)| bulk::is_sampled(*at, 4)) {
-            reader.follow_here(&format!("v=1&s={}&text={text}", preset.id))?;
+            reader.follow_here(&format!("v=2&s={}&text={text}", preset.id))?;
             reader.check().map_err(|failure| {
                 Failure::new(format!("{} at {width}, {text} text: {failure:?}", preset.id))
             })?;
@@ -129,7 +129,7 @@ fn racks_never_scroll_sideways_at_any_width_or_text_size() -> Outcome {
 
 #[test]
 fn menus_and_dialogs_of_the_racks_view_are_accessible() -> Outcome {
-    let reader = Reader::open("v=1&s=rack-blind")?;
+    let reader = Reader::open("v=2&s=rack-blind")?;
     reader.reveal(".tables > summary")?.click()?;
     reader.reveal(".modelled > summary")?.click()?;
     reader.check_access()?;
@@ -165,15 +165,15 @@ const ASTRAY: &str = "const svg = document.querySelector('svg'), all = svg.getBo
 
 #[test]
 fn text_in_racks_fits_its_box_and_never_overlaps() -> Outcome {
-    let long = "v=1&s=two-dcs&names=r1.wwwwwwwwwwwwwwwwwwwwwwwwwwwwwwww_d2.WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW_\
+    let long = "v=2&s=two-dcs&names=r1.wwwwwwwwwwwwwwwwwwwwwwwwwwwwwwww_d2.WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW_\
                 n2.MMMMMMMMMMMMMMMMMMMMMMMMMMMMMMMM_n5.mmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmm_r6.wwwwwwwwwwwwwwwwwwwwwww";
-    let examples = of_racks().map(|preset| format!("v=1&s={}", preset.id));
+    let examples = of_racks().map(|preset| format!("v=2&s={}", preset.id));
     let others = [
-        "v=1&s=rack-blind&place=random&compare=none",
-        "v=1&s=hdfs-racks&names=r3.Hall-20B-20left&place=random",
-        "v=1&s=ring&nodes=1000&racks=10&dcs=3&vnodes=256&rf=3&down=r2&show=racks",
-        "v=1&s=thousand-parts&nodes=9&racks=3&down=n4",
-        "v=1&s=two-dcs&down=d1-n7",
+        "v=2&s=rack-blind&place=random&compare=none",
+        "v=2&s=hdfs-racks&names=r3.Hall-20B-20left&place=random",
+        "v=2&s=ring&nodes=1000&racks=10&dcs=3&vnodes=256&rf=3&down=r2&show=racks",
+        "v=2&s=thousand-parts&nodes=9&racks=3&down=n4",
+        "v=2&s=two-dcs&down=d1-n7",
         long,
     ];
     // Use a blank page, so that no content security policy or other content interferes with the picture.
@@ -197,17 +197,17 @@ fn text_in_racks_fits_its_box_and_never_overlaps() -> Outcome {
 
 #[test]
 fn long_names_without_spaces_fit_320_pixels() -> Outcome {
-    fits("v=1&s=ring&names=n1.wwwwwwwwwwwwwwwwwwwwwwwwwwwwwwww", ".exact summary")
+    fits("v=2&s=ring&names=n1.wwwwwwwwwwwwwwwwwwwwwwwwwwwwwwww", ".exact summary")
 }
 
 #[test]
 fn open_tables_fit_320_pixels() -> Outcome {
-    fits("v=1&s=ring", ".tables > summary")
+    fits("v=2&s=ring", ".tables > summary")
 }
 
 #[test]
 fn the_ring_is_visible_in_forced_colours() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.media(&[("forced-colors", "active"), ("prefers-color-scheme", "dark")])?;
     reader.settle()?;
     let shot = reader.cdp("Page.captureScreenshot", &json!({ "format": "png" }))?;
@@ -234,7 +234,7 @@ fn the_ring_is_visible_in_forced_colours() -> Outcome {
 #[test]
 fn reduced_motion_is_respected() -> Outcome {
     let moving = "return document.getAnimations().length";
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.js("window.moved = 0; document.addEventListener('animationstart', () => moved++)")?;
     reader.act("Add")?;
     reader.open_example("ring")?;

@@ -46,7 +46,7 @@ fn hostile() -> Vec<&'static str> {
 fn watched() -> Outcome<Reader> {
     let reader = Reader::blank()?;
     reader.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": CANARY }))?;
-    reader.follow("v=1&s=quarter")?;
+    reader.follow("v=2&s=quarter")?;
     Ok(reader)
 }
 
@@ -71,10 +71,10 @@ fn visit(reader: &Reader, fragments: &[&str]) -> Outcome {
 
 #[test]
 fn invalid_addresses_get_an_error_and_a_working_suggestion() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter&vnodes=99999&hash=md6&frob=1")?;
+    let reader = Reader::open("v=2&s=quarter&vnodes=99999&hash=md6&frob=1")?;
     reader.says(".problems", "vnodes=99999")?;
     reader.says(".problems", "Use md5")?;
-    reader.says("h1", &quorate_figures::ring::headline(State::open("v=1&s=quarter").run()))?;
+    reader.says("h1", &quorate_figures::ring::headline(State::open("v=2&s=quarter").run()))?;
     reader.check_access()?;
     let button = "return [...document.querySelectorAll('[name=use-hint]')].find(one => one.textContent === 'Use 1024').click()";
     reader.js(button)?;
@@ -89,7 +89,7 @@ fn invalid_addresses_get_an_error_and_a_working_suggestion() -> Outcome {
     assert_eq!(quorate_model::scenario::parse(&address).problems, vec![]);
     reader.press("undo")?;
     reader.says("h1", "D joined")?;
-    reader.follow("v=1&s=nothing")?;
+    reader.follow("v=2&s=nothing")?;
     reader.press("dismiss")?;
     reader.wait("the note to close", "!document.querySelector('.problems')")?;
     reader.check()
@@ -97,7 +97,7 @@ fn invalid_addresses_get_an_error_and_a_working_suggestion() -> Outcome {
 
 #[test]
 fn a_truncated_link_shows_an_error_and_opens_an_example() -> Outcome {
-    let reader = Reader::open("v=1&z=bdU7btxAEATQ22xmo")?;
+    let reader = Reader::open("v=2&z=bdU7btxAEATQ22xmo")?;
     reader.says(".problems", "copy the whole link again")?;
     reader.says("h1", "Node-D joined")?;
     reader.check()
@@ -109,7 +109,7 @@ fn hostile_fragments_neither_run_scripts_nor_break_the_page() -> Outcome {
     for fragments in hostile().chunks(20) {
         visit(&reader, fragments)?;
         // The page still works afterwards.
-        reader.follow_here("v=1&s=quarter")?;
+        reader.follow_here("v=2&s=quarter")?;
         reader.says("h1", "D joined")?;
         reader.act("Add")?;
         reader.says("h1", "E joined")?;
@@ -123,26 +123,26 @@ fn long_and_expensive_fragments_do_not_break_the_page() -> Outcome {
     let many = |item: &dyn Fn(u32) -> String, count: u32| (1..=count).map(item).collect::<Vec<_>>();
     let heavy = [
         "a".repeat(60_000),
-        format!("v=1&s={}", "%3C".repeat(20_000)),
+        format!("v=2&s={}", "%3C".repeat(20_000)),
         many(&|i| format!("x{i}=%3Cimg src=x onerror=alert({i})%3E"), 1_500).join("&"),
-        format!("v=1&nodes=1000&names={}", many(&|i| format!("n{i}.-3Cb-3E{i}"), 1_000).join("_")),
-        format!("v=1&tokens={}", many(&|i| format!("n{i}.{i}deg"), 4_000).join("_")),
-        format!("v=1&z={}", "A".repeat(60_000)),
-        "v=1&s=thousand&rf=1000&hash=fnv1a-32".to_owned(),
-        "v=1&s=thousand&vnodes=262&hash=sha1&keys=1000000&kseed=7".to_owned(),
-        "v=1&s=ring&hash=crc16&nodes=256&nodes0=1&vnodes=1024&vnodes0=1024".to_owned(),
-        "v=1&s=ring&hash=java-string&nodes=1000&vnodes=262&rf=1000&pick=-00".to_owned(),
-        "v=1&s=thousand&racks=100&show=racks".to_owned(),
-        "v=1&s=thousand&dcs=100&show=racks".to_owned(),
-        "v=1&s=thousand&areas=100&show=racks".to_owned(),
-        "v=1&s=ring&nodes=1000&racks=100&dcs=100&areas=100&show=racks".to_owned(),
-        "v=1&s=ring&nodes=1000&racks=10&scheme=slots&parts=10000&place=awareness&rf=100&show=racks"
+        format!("v=2&nodes=1000&names={}", many(&|i| format!("n{i}.-3Cb-3E{i}"), 1_000).join("_")),
+        format!("v=2&tokens={}", many(&|i| format!("n{i}.{i}deg"), 4_000).join("_")),
+        format!("v=2&z={}", "A".repeat(60_000)),
+        "v=2&s=thousand&rf=1000&hash=fnv1a-32".to_owned(),
+        "v=2&s=thousand&vnodes=262&hash=sha1&keys=1000000&kseed=7".to_owned(),
+        "v=2&s=ring&hash=crc16&nodes=256&nodes0=1&vnodes=1024&vnodes0=1024".to_owned(),
+        "v=2&s=ring&hash=java-string&nodes=1000&vnodes=262&rf=1000&pick=-00".to_owned(),
+        "v=2&s=thousand&racks=100&show=racks".to_owned(),
+        "v=2&s=thousand&dcs=100&show=racks".to_owned(),
+        "v=2&s=thousand&areas=100&show=racks".to_owned(),
+        "v=2&s=ring&nodes=1000&racks=100&dcs=100&areas=100&show=racks".to_owned(),
+        "v=2&s=ring&nodes=1000&racks=10&scheme=slots&parts=10000&place=awareness&rf=100&show=racks"
             .to_owned(),
     ];
     for fragment in &heavy {
         visit(&reader, &[fragment])?;
     }
-    reader.follow_here("v=1&s=quarter")?;
+    reader.follow_here("v=2&s=quarter")?;
     reader.says("h1", "D joined")?;
     reader.act("Add")?;
     reader.says("h1", "E joined")?;
@@ -154,7 +154,7 @@ fn names_and_keys_that_look_like_markup_stay_text() -> Outcome {
     let reader = watched()?;
     let text = "-3Cimg-20src-3Dx-20onerror-3Dalert-281-29-3E";
     let address =
-        format!("v=1&s=quarter&names=n1.{text}_n2.-22-3E-3Csvg-20onload-3D1-3E&pick={text}&kpre=-3Cb-3E");
+        format!("v=2&s=quarter&names=n1.{text}_n2.-22-3E-3Csvg-20onload-3D1-3E&pick={text}&kpre=-3Cb-3E");
     reader.follow(&address)?;
     reader.tab("why")?;
     reader.says(".why", "<img src=x onerror")?;

@@ -7,7 +7,7 @@ use crate::{
 use quorate_tests::webdriver::{Outcome, Page};
 
 const LEDE: &str = "document.querySelector('.lede').textContent";
-const KAFKA: &str = "v=1&s=blank&sys=kafka&set=acks.1";
+const KAFKA: &str = "v=2&s=blank&sys=kafka&set=acks.1";
 
 #[test]
 fn a_reader_chooses_a_system_opens_a_row_and_applies_its_cure() -> Outcome {

@@ -5,11 +5,11 @@ use serde_json::json;
 
 use crate::reader::Reader;
 
-const STAGE: &str = "v=1&s=booking";
-const COMPARED: &str = "v=1&s=split-brain";
-const RING: &str = "v=1&s=quarter";
-const RACKS: &str = "v=1&s=rack-loss";
-const MET: &str = "v=1&s=booking&ack=sync&expect=no.lost-write";
+const STAGE: &str = "v=2&s=booking";
+const COMPARED: &str = "v=2&s=split-brain";
+const RING: &str = "v=2&s=quarter";
+const RACKS: &str = "v=2&s=rack-loss";
+const MET: &str = "v=2&s=booking&ack=sync&expect=no.lost-write";
 
 /// Each has a scenario, the buttons to press, and the controls that are then in view. Using one of those is the last press.
 const PLACES: [(&str, &[&str], &[&str]); 15] = [
@@ -116,7 +116,7 @@ fn a_first_screen_has_twelve_controls_one_headline_and_one_filled_button() -> Ou
         "two-phase",
         "milk",
     ] {
-        reader.follow(&format!("v=1&s={id}"))?;
+        reader.follow(&format!("v=2&s={id}"))?;
         assert_eq!(reader.js(count)?, json!([true, 1, 1, 1]), "{id}");
     }
     reader.check()
@@ -144,7 +144,7 @@ fn press_frame(reader: &Reader, words: &str) -> Outcome {
 
 #[test]
 fn seven_presses_build_a_stale_read_from_a_lagging_replica() -> Outcome {
-    let reader = Reader::open("v=1&s=blank-leader")?;
+    let reader = Reader::open("v=2&s=blank-leader")?;
     from_menu(&reader, "Crash n2", "with a lag of 2")?;
     from_menu(&reader, "Let", "Write x = 1")?;
     press_frame(&reader, "“ok”")?;
@@ -155,7 +155,7 @@ fn seven_presses_build_a_stale_read_from_a_lagging_replica() -> Outcome {
 
 #[test]
 fn four_presses_build_a_write_that_a_failover_loses() -> Outcome {
-    let reader = Reader::open("v=1&s=blank-leader")?;
+    let reader = Reader::open("v=2&s=blank-leader")?;
     from_menu(&reader, "Crash n1", "Cut it off with")?;
     from_menu(&reader, "Let", "Write x = 1")?;
     reader.says("h1", "lost an acknowledged write")?;
@@ -164,7 +164,7 @@ fn four_presses_build_a_write_that_a_failover_loses() -> Outcome {
 
 #[test]
 fn nine_presses_build_a_stale_read_with_one_write_and_two_read_replies() -> Outcome {
-    let reader = Reader::open("v=1&s=blank-leaderless")?;
+    let reader = Reader::open("v=2&s=blank-leaderless")?;
     reader.pick("Write quorum", "1")?;
     from_menu(&reader, "Crash n1", "Cut it off with")?;
     from_menu(&reader, "Let", "Write x = 1")?;
@@ -182,7 +182,7 @@ fn is_playing(reader: &Reader) -> Outcome<bool> {
 #[test]
 fn a_run_plays_once_and_rests_on_its_fact() -> Outcome {
     let reader = Reader::blank()?;
-    let address = "v=1&s=blank-leader&do=5.put.x.1_10.kill.n1_60.get.x";
+    let address = "v=2&s=blank-leader&do=5.put.x.1_10.kill.n1_60.get.x";
     reader.prefers(Theme::Light, false)?;
     reader.follow(address)?;
     assert!(is_playing(&reader)?);
@@ -221,7 +221,7 @@ fn a_still_that_the_reader_has_taken_in_or_pressed_stays() -> Outcome {
 
 #[test]
 fn a_comparison_stays_on_the_stage() -> Outcome {
-    let reader = Reader::open("v=1&s=blank-leader&do=5.put.x.1_10.kill.n1")?;
+    let reader = Reader::open("v=2&s=blank-leader&do=5.put.x.1_10.kill.n1")?;
     reader.find(".sentence option[value=compare]")?.click()?;
     reader.wait_for("[role=tab] ~ [role=tab]")?;
     reader.wait_for(".on-stage")?;

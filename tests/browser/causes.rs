@@ -5,7 +5,7 @@ use quorate_tests::webdriver::Outcome;
 
 use crate::reader::Reader;
 
-const LOSS: &str = "v=1&s=crash-modes&modes=1";
+const LOSS: &str = "v=2&s=crash-modes&modes=1";
 
 #[test]
 fn a_cause_is_numbered_and_its_proof_is_a_link() -> Outcome {
@@ -50,18 +50,6 @@ fn a_phone_shows_the_rule_and_marks_the_cause_on_its_first_screen() -> Outcome {
 }
 
 const KAFKA: &str = include_str!("../texts/kafka-controller-cut.quorate");
-
-#[test]
-fn an_old_link_to_a_real_system_offers_the_corrected_run() -> Outcome {
-    let old = from_text(&format!("{KAFKA}\nbehaviour: 3")).scenario.expect("a valid text");
-    let reader = Reader::open(&old.address())?;
-    reader.says("h1", "The corrected simulation loses an acknowledged write")?;
-    reader.says(".next .offer", "Use the corrected simulation")?;
-    reader.find(".next [name=what-if]")?.click()?;
-    reader.says("h1", "lost an acknowledged write")?;
-    reader.says(".story .expected .unmet", "no lost write")?;
-    reader.check()
-}
 
 #[test]
 fn an_expectation_loads_the_simulator_that_its_view_lacks() -> Outcome {

@@ -6,7 +6,7 @@ use crate::reader::Reader;
 
 #[test]
 fn a_reader_crashes_the_coordinator_by_keyboard_and_restarts_it() -> Outcome {
-    let reader = Reader::open("v=1&s=two-phase")?;
+    let reader = Reader::open("v=2&s=two-phase")?;
     reader.says("h1", "Both accounts changed")?;
     reader.check_access()?;
     reader.focus_on(".board [aria-label^=\"Coordinator.\"]")?;
@@ -21,7 +21,7 @@ fn a_reader_crashes_the_coordinator_by_keyboard_and_restarts_it() -> Outcome {
 
 #[test]
 fn the_menu_of_the_database_changes_its_level() -> Outcome {
-    let reader = Reader::open("v=1&s=write-skew")?;
+    let reader = Reader::open("v=2&s=write-skew")?;
     reader.says("h1", "but only 400 was")?;
     reader.find(".board [aria-label^=\"The database.\"]")?.click()?;
     reader.press_words(".menu", "Use serializable")?;

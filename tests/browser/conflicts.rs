@@ -10,7 +10,7 @@ fn mark(label: &str) -> String {
 
 #[test]
 fn a_reader_sees_foo_vanish_and_finds_a_rule_that_keeps_it() -> Outcome {
-    let reader = Reader::open("v=1&s=two-leaders&picture=story")?;
+    let reader = Reader::open("v=2&s=two-leaders&picture=story")?;
     reader.says("h1", "Foo was silently lost")?;
     reader.check_access()?;
     reader.find(".told [aria-label*='writes title=Foo']")?.click()?;
@@ -26,7 +26,7 @@ fn a_reader_sees_foo_vanish_and_finds_a_rule_that_keeps_it() -> Outcome {
 
 #[test]
 fn a_reader_edits_a_copy_and_steps_through_the_merge() -> Outcome {
-    let reader = Reader::open("v=1&s=milk")?;
+    let reader = Reader::open("v=2&s=milk")?;
     reader.focus_on(&mark("Ben’s eggs"))?;
     reader.wait("its tag in three carts", "document.querySelectorAll('.repeats rect').length === 3")?;
     reader.find(&mark("Ben’s eggs"))?.click()?;

@@ -5,13 +5,13 @@ use serde_json::json;
 
 use crate::reader::{Reader, mark};
 
-const CRASH: &str = "v=1&s=crash-modes&modes=1&picture=scale";
-const CUT: &str = "v=1&s=blank-leader&do=10.put.x.1_20.cut.n1.n2&picture=scale";
+const CRASH: &str = "v=2&s=crash-modes&modes=1&picture=scale";
+const CUT: &str = "v=2&s=blank-leader&do=10.put.x.1_20.cut.n1.n2&picture=scale";
 /// The grip below the picture is that of the second crash, so the first has only its disc.
-const TWO_CRASHES: &str = "v=1&s=crash-modes&modes=1&do=2.put.x.1_20.kill.n3_35.kill.n1&picture=scale";
-const RAFT: &str = "v=1&s=blank-raft&picture=scale";
-const RING: &str = "v=1&s=quarter";
-const RACKS: &str = "v=1&s=kafka-racks";
+const TWO_CRASHES: &str = "v=2&s=crash-modes&modes=1&do=2.put.x.1_20.kill.n3_35.kill.n1&picture=scale";
+const RAFT: &str = "v=2&s=blank-raft&picture=scale";
+const RING: &str = "v=2&s=quarter";
+const RACKS: &str = "v=2&s=kafka-racks";
 
 /// Where a drag ends.
 #[derive(Clone, Copy)]
@@ -58,7 +58,7 @@ pub(crate) fn grip(reader: &Reader, part: &str) -> Outcome<(i32, i32)> {
 
 /// Makes every edit in one way, and takes it back with one undo.
 fn each(edit: impl Fn(&Reader, &str, To, &str) -> Outcome) -> Outcome {
-    let reader = Reader::open("v=1")?;
+    let reader = Reader::open("v=2")?;
     for (address, part, to, keys, pattern) in DRAGS {
         reader.follow(address)?;
         edit(&reader, part, to, keys)?;

@@ -6,7 +6,7 @@ use crate::reader::Reader;
 
 #[test]
 fn a_reader_crashes_the_leader_by_keyboard_and_sees_another_one_win() -> Outcome {
-    let reader = Reader::open("v=1&s=first-election&picture=story")?;
+    let reader = Reader::open("v=2&s=first-election&picture=story")?;
     reader.says("h1", "S2 asked first")?;
     reader.check_access()?;
     reader.focus_on(".cards [aria-label='S2']")?;
@@ -18,7 +18,7 @@ fn a_reader_crashes_the_leader_by_keyboard_and_sees_another_one_win() -> Outcome
 
 #[test]
 fn the_drawer_compares_the_logs_before_and_after() -> Outcome {
-    let reader = Reader::open("v=1&s=raft")?;
+    let reader = Reader::open("v=2&s=raft")?;
     reader.tab("why")?;
     reader.says(".drawer .board", "Logs just before the network heals")?;
     reader.check_access()?;
@@ -27,9 +27,9 @@ fn the_drawer_compares_the_logs_before_and_after() -> Outcome {
 
 #[test]
 fn groups_and_clocks_answer_their_suggestions() -> Outcome {
-    let reader = Reader::open("v=1&s=many-groups")?;
+    let reader = Reader::open("v=2&s=many-groups")?;
     for example in ["many-groups", "broken-bound"] {
-        reader.follow_here(&format!("v=1&s={example}"))?;
+        reader.follow_here(&format!("v=2&s={example}"))?;
         reader.shows_example(example)?;
         reader.find("svg.board")?;
         let before = reader.find("h1")?.text()?;

@@ -12,7 +12,7 @@ use xtask::serve::server::Site;
 use crate::parts::{RING_WIDGET, block_part, files_of};
 use crate::{post::Post, recovery::click_and_panic};
 
-const SCENARIOS: [&str; 3] = ["v=1&s=quarter", "v=1&s=three-each", "v=1&s=ring"];
+const SCENARIOS: [&str; 3] = ["v=2&s=quarter", "v=2&s=three-each", "v=2&s=ring"];
 /// Host page styles that would ruin a figure if they leaked into it.
 const LOUD: &str = "<style>* { color: red; font: 40px serif; text-align: right; letter-spacing: 9px } \
     svg, button, h2 { display: none } section { padding: 99px } :root { --paper: red }</style>";
@@ -106,7 +106,7 @@ fn an_edit_changes_one_figure_and_fires_an_event() -> Outcome {
 
 #[test]
 fn an_added_node_continues_the_authors_names_and_leaves_their_key_on_the_ring() -> Outcome {
-    let scenario = "v=1&s=blank&nodes=3&names=n1.A_n2.B_n3.C&vnodes=1&pick=cart";
+    let scenario = "v=2&s=blank&nodes=3&names=n1.A_n2.B_n3.C&vnodes=1&pick=cart";
     let post = Post::open(&figure(0, scenario, "loading=eager")?)?;
     post.wait_for("ready", 1)?;
     post.inside(
@@ -144,12 +144,12 @@ fn keys_work_inside_a_figure() -> Outcome {
 fn pressing_a_rack_in_a_figure_fires_an_event() -> Outcome {
     let body = format!(
         "{}<p>Between.</p>{}",
-        figure(0, "v=1&s=two-dcs", "loading=eager")?,
-        figure(1, "v=1&s=cassandra-racks", "loading=eager controls=none")?
+        figure(0, "v=2&s=two-dcs", "loading=eager")?,
+        figure(1, "v=2&s=cassandra-racks", "loading=eager controls=none")?
     );
     let post = Post::open(&body)?;
     post.wait_for("ready", 2)?;
-    let mut state = State::open("v=1&s=two-dcs");
+    let mut state = State::open("v=2&s=two-dcs");
     assert_eq!(post.headline(0)?, quorate_figures::racks::text::headline(state.run()));
     assert_eq!(
         post.inside(1, "[!!inside.querySelector('svg.racks'), !!inside.querySelector('svg.ring')]")?,
@@ -285,7 +285,7 @@ fn figures_follow_the_colour_scheme_around_them() -> Outcome {
         "{}{}{}<div style='color-scheme: dark'>{}</div>",
         figure(0, SCENARIOS[0], "loading=eager")?,
         figure(1, SCENARIOS[0], "loading=eager theme=light")?,
-        figure(2, "v=1&s=quarter&theme=dark", "loading=eager")?,
+        figure(2, "v=2&s=quarter&theme=dark", "loading=eager")?,
         figure(3, SCENARIOS[0], "loading=eager")?,
     );
     let post = Post::open(&body)?;
@@ -311,7 +311,7 @@ fn the_host_page_can_set_theme_and_colours() -> Outcome {
     let body = format!(
         "<style>{colours}</style>{}{}",
         figure(0, SCENARIOS[0], "loading=eager")?,
-        figure(1, "v=1&s=quarter&theme=light", "loading=eager theme=dark")?
+        figure(1, "v=2&s=quarter&theme=light", "loading=eager theme=dark")?
     );
     let post = Post::open(&body)?;
     post.wait_for("ready", 2)?;
@@ -341,7 +341,7 @@ fn a_figure_without_controls_cannot_be_changed() -> Outcome {
 #[test]
 fn authors_can_set_a_title_or_leave_only_the_player() -> Outcome {
     let post =
-        Post::open(&figure(0, "v=1&s=crash-modes", "loading=eager label='How a <b>write</b> is lost'")?)?;
+        Post::open(&figure(0, "v=2&s=crash-modes", "loading=eager label='How a <b>write</b> is lost'")?)?;
     post.wait_for("ready", 1)?;
     let title = "[inside.querySelector('h2').textContent, inside.querySelector('section').ariaLabel]";
     assert_eq!(post.inside(0, title)?, json!(["How a <b>write</b> is lost", "How a <b>write</b> is lost"]));
@@ -390,10 +390,10 @@ fn a_figure_exports_its_current_picture() -> Outcome {
 fn changing_the_scenario_attribute_loads_it_or_fires_an_error() -> Outcome {
     let post = Post::open(&figure(0, SCENARIOS[0], "loading=eager")?)?;
     post.wait_for("ready", 1)?;
-    post.page.js("document.querySelector('#f0').scenario = 'v=1&s=ring&vnodes=99999'")?;
+    post.page.js("document.querySelector('#f0').scenario = 'v=2&s=ring&vnodes=99999'")?;
     post.wait_for("change", 1)?;
     post.wait_for("error", 1)?;
-    assert_eq!(post.told("change")?[1].as_str().unwrap_or_default().get(..10), Some("v=1&s=ring"));
+    assert_eq!(post.told("change")?[1].as_str().unwrap_or_default().get(..10), Some("v=2&s=ring"));
     let wording = post.inside(0, "inside.querySelector('.refusal').textContent")?;
     assert!(wording.as_str().is_some_and(|wording| wording.contains("vnodes=99999")), "{wording}");
     Ok(())
@@ -403,9 +403,9 @@ fn changing_the_scenario_attribute_loads_it_or_fires_an_error() -> Outcome {
 fn a_ring_can_turn_into_a_timeline() -> Outcome {
     let post = Post::open(&figure(0, SCENARIOS[0], "loading=eager")?)?;
     post.wait_for("ready", 1)?;
-    post.page.js("document.querySelector('#f0').scenario = 'v=1&s=crash-modes&until=200ms'")?;
+    post.page.js("document.querySelector('#f0').scenario = 'v=2&s=crash-modes&until=200ms'")?;
     post.wait_for("change", 1)?;
-    assert_eq!(post.told("change")?[1], "v=1&s=crash-modes&until=200ms&at=end");
+    assert_eq!(post.told("change")?[1], "v=2&s=crash-modes&until=200ms&at=end");
     assert_eq!(post.page.js("return told.some(([name]) => name === 'error')")?, false);
     post.page.check()
 }
@@ -414,13 +414,13 @@ fn a_ring_can_turn_into_a_timeline() -> Outcome {
 fn a_figure_whose_settings_cannot_be_fetched_offers_to_try_again() -> Outcome {
     let post = Post::open(&figure(0, SCENARIOS[0], "loading=eager")?)?;
     block_part(&post.page, "vocabulary", RING_WIDGET)?;
-    post.page.js("document.body.insertAdjacentHTML('beforeend', '<quorate-sim id=f1 loading=eager scenario=v=1&s=raft>')")?;
+    post.page.js("document.body.insertAdjacentHTML('beforeend', '<quorate-sim id=f1 loading=eager scenario=v=2&s=raft>')")?;
     post.page
         .wait("the message", "document.querySelector('#f1').shadowRoot?.querySelector('.failed button')")?;
     let is_inside =
         "inside.querySelector('.failed').getBoundingClientRect().top >= figure.getBoundingClientRect().top";
     assert_eq!(post.inside(1, is_inside)?, true);
-    post.page.js("document.querySelector('#f1').scenario = 'v=1&s=ring'")?;
+    post.page.js("document.querySelector('#f1').scenario = 'v=2&s=ring'")?;
     post.wait_for("ready", 2)
 }
 
@@ -443,7 +443,7 @@ fn scripts_can_create_move_and_remove_figures() -> Outcome {
     assert_eq!(post.headline(0)?, changed, "and it comes back as it was");
     post.page.js(
         "const made = document.createElement('quorate-sim'); made.id = 'f1'; made.setAttribute('loading', 'eager'); \
-         made.scenario = 'v=1&s=three-each'; document.querySelector('#b').append(made)",
+         made.scenario = 'v=2&s=three-each'; document.querySelector('#b').append(made)",
     )?;
     post.wait_for("ready", 3)?;
     // The same page may load the script twice.
@@ -519,7 +519,7 @@ fn a_sandboxed_frame_renders_and_reports_its_height() -> Outcome {
 fn a_frame_whose_settings_cannot_be_fetched_shows_its_message() -> Outcome {
     let page = Page::blank()?;
     block_part(&page, "vocabulary", RING_WIDGET)?;
-    page.go(&format!("{}embed/#v=1&s=raft", site()?.url()))?;
+    page.go(&format!("{}embed/#v=2&s=raft", site()?.url()))?;
     let message = "document.querySelector('quorate-sim')?.shadowRoot?.querySelector('.failed[role=alert]')";
     page.wait("the message", message)?;
     assert_eq!(page.js(&format!("return {message}.getBoundingClientRect().top >= 0"))?, true);
@@ -593,7 +593,7 @@ fn figures_recover_from_a_panic() -> Outcome {
 
 #[test]
 fn a_time_figure_plays_and_reports_its_position_and_violations() -> Outcome {
-    let post = Post::open(&figure(0, "v=1&s=crash-modes", "loading=eager at=20")?)?;
+    let post = Post::open(&figure(0, "v=2&s=crash-modes", "loading=eager at=20")?)?;
     post.page.js("window.heard = []; for (const name of ['seek', 'verdict']) addEventListener(`quorate-${name}`, ({ detail }) => heard.push([name, detail.at, detail.rule]))")?;
     post.wait_for("ready", 1)?;
     let slider = "document.querySelector('#f0').shadowRoot.querySelector('[name=instant]')";
@@ -626,7 +626,7 @@ fn the_link_stays_in_place_if_the_script_comes_late() -> Outcome {
     let post = Post::raw(
         None,
         "<!doctype html><title>Post</title><link rel=icon href='data:,'>\
-         <quorate-sim scenario='v=1&s=quarter' style='display: block; min-height: 900px'><a href=#>A ring</a></quorate-sim>",
+         <quorate-sim scenario='v=2&s=quarter' style='display: block; min-height: 900px'><a href=#>A ring</a></quorate-sim>",
     )?;
     let moved = post.page.js_async(&format!(
         "const place = () => document.links[0].getBoundingClientRect(), before = place(); \
@@ -640,7 +640,7 @@ fn the_link_stays_in_place_if_the_script_comes_late() -> Outcome {
 #[test]
 fn a_figure_about_lag_is_a_chart_that_follows_the_player() -> Outcome {
     let post =
-        Post::open("<quorate-sim id=lag scenario='v=1&s=lag-alert' style='width: 640px'></quorate-sim>")?;
+        Post::open("<quorate-sim id=lag scenario='v=2&s=lag-alert' style='width: 640px'></quorate-sim>")?;
     post.wait_for("ready", 1)?;
     let shows = |lag: &str| {
         post.page.wait(
@@ -658,7 +658,7 @@ fn a_figure_about_lag_is_a_chart_that_follows_the_player() -> Outcome {
 #[test]
 fn a_figure_that_starts_hidden_causes_no_error() -> Outcome {
     let post =
-        Post::open("<div hidden><quorate-sim loading=eager scenario='v=1&s=quarter'></quorate-sim></div>")?;
+        Post::open("<div hidden><quorate-sim loading=eager scenario='v=2&s=quarter'></quorate-sim></div>")?;
     post.wait_for("ready", 1)?;
     post.page.settle()?;
     post.page.check()
@@ -672,7 +672,7 @@ fn a_figure_fits_the_height_that_it_is_given_or_that_was_reserved_for_it() -> Ou
     let figures = EXAMPLES.iter().enumerate().map(|(at, id)| {
         figure(
             at,
-            &format!("v=1&s={id}"),
+            &format!("v=2&s={id}"),
             &format!("loading=eager label=Title style='max-width: 640px; {}'", styles[at % 2]),
         )
     });

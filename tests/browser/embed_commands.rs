@@ -30,7 +30,7 @@ fn after(post: &Post, script: &str) -> Outcome<Value> {
 
 #[test]
 fn commands_in_a_row_do_what_they_do_one_by_one() -> Outcome {
-    for scenario in ["v=1&s=crash-modes", "v=1&s=three-servers"] {
+    for scenario in ["v=2&s=crash-modes", "v=2&s=three-servers"] {
         let post = post(scenario, "loading=eager")?;
         let mut one_by_one = after(&post, "figure.seek(0)")?;
         for _ in 0..3 {
@@ -55,7 +55,7 @@ fn commands_in_a_row_do_what_they_do_one_by_one() -> Outcome {
 
 #[test]
 fn commands_wait_for_a_figure_that_has_not_loaded() -> Outcome {
-    let post = post("v=1&s=crash-modes", "at=20")?;
+    let post = post("v=2&s=crash-modes", "at=20")?;
     post.page.js(&format!("{FIGURE}.seek(5); {FIGURE}.seek(12); {FIGURE}.scrollIntoView()"))?;
     shows(&post, 12.0)?;
     post.page.check()
@@ -63,13 +63,13 @@ fn commands_wait_for_a_figure_that_has_not_loaded() -> Outcome {
 
 #[test]
 fn commands_after_a_new_scenario_apply_to_that_scenario() -> Outcome {
-    let post = post("v=1&s=quarter", "loading=eager")?;
+    let post = post("v=2&s=quarter", "loading=eager")?;
     post.wait_for("ready", 1)?;
     post.page.js("addEventListener('quorate-seek', ({ detail }) => (window.lastSeek = detail.at))")?;
     for (scenario, ms) in
         [("crash-modes", 12), ("three-servers", 150), ("slow-follower", 7), ("slow-follower", 9)]
     {
-        post.inside(0, &format!("figure.seek(3), figure.scenario = 'v=1&s={scenario}', figure.seek({ms})"))?;
+        post.inside(0, &format!("figure.seek(3), figure.scenario = 'v=2&s={scenario}', figure.seek({ms})"))?;
         shows(&post, ms.into())?;
         post.page.wait("the event", &format!("window.lastSeek === {ms}"))?;
     }
@@ -78,8 +78,8 @@ fn commands_after_a_new_scenario_apply_to_that_scenario() -> Outcome {
 
 #[test]
 fn a_timeline_exports_a_timeline_at_the_time_that_it_shows() -> Outcome {
-    let post = post("v=1&s=quarter", "loading=eager")?;
-    let picture = after(&post, "figure.scenario = 'v=1&s=crash-modes'; figure.seek(40)")?;
+    let post = post("v=2&s=quarter", "loading=eager")?;
+    let picture = after(&post, "figure.scenario = 'v=2&s=crash-modes'; figure.seek(40)")?;
     let export = |options| post.page.js_async(&format!("return await {FIGURE}.toSVG({options})"));
     assert_eq!(picture, export("{ picture: 'sequence', at: 40 }")?);
     assert_ne!(picture, export("{ picture: 'ring' }")?);

@@ -47,9 +47,9 @@ fn the_element_appears_without_moving_anything() -> Outcome {
     assert_eq!(page.page.js(&paper)?, "rgb(255, 250, 240)");
     page.page.check()?;
     page.page.js(&snippets("js")?[0])?;
-    page.page.js(&format!("{figure} figure.scenario = 'v=1&s=quarter'"))?;
+    page.page.js(&format!("{figure} figure.scenario = 'v=2&s=quarter'"))?;
     page.wait_for("change", 1)?;
-    assert!(page.page.console()?.iter().any(|line| line.contains("v=1&s=quarter")));
+    assert!(page.page.console()?.iter().any(|line| line.contains("v=2&s=quarter")));
     Ok(())
 }
 

@@ -61,9 +61,9 @@ fn the_page_shows_its_example_until_the_program_is_there() -> Outcome {
 #[test]
 fn the_page_becomes_the_playground_with_the_changes_of_its_link() -> Outcome {
     for (link, address, words) in [
-        ("quarter/", "v=1&s=quarter", "D joined"),
-        ("quarter/#rf=1", "v=1&s=quarter&rf=1", "joined"),
-        ("ring/?utm_source=chat#v=1&s=crash-modes", "v=1&s=crash-modes", "lost"),
+        ("quarter/", "v=2&s=quarter", "D joined"),
+        ("quarter/#rf=1", "v=2&s=quarter&rf=1", "joined"),
+        ("ring/?utm_source=chat#v=2&s=crash-modes", "v=2&s=crash-modes", "lost"),
     ] {
         let reader = Reader::blank()?;
         reader.prefers(quorate_tests::webdriver::Theme::Light, true)?;

@@ -22,7 +22,7 @@ fn chosen(reader: &Reader) -> Outcome<Option<String>> {
 
 #[test]
 fn an_example_can_be_found_and_opened_with_the_keyboard_alone() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.keys("e")?;
     reader.wait("the dialog", "document.querySelector('dialog[open]')")?;
     assert_eq!(reader.focus()?, "search");
@@ -51,7 +51,7 @@ fn the_dialog_shows_the_pictures_of_the_page_of_examples() -> Outcome {
         )
     };
     let on_page = Page::at("examples/")?.js_async(&pictures(".tiles"))?;
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.press("examples")?;
     assert_eq!(reader.js_async(&pictures(".featured"))?, on_page);
     reader.find(".featured > a")?.click()?;
@@ -60,7 +60,7 @@ fn the_dialog_shows_the_pictures_of_the_page_of_examples() -> Outcome {
 
 #[test]
 fn a_search_that_finds_nothing_says_so_and_keeps_the_pictures() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.press("examples")?;
     reader.keys("xyzzy{ArrowDown}{Enter}")?;
     reader.says(".results [role=status]", "No example matches “xyzzy”.")?;
@@ -75,7 +75,7 @@ fn a_search_that_finds_nothing_says_so_and_keeps_the_pictures() -> Outcome {
 
 #[test]
 fn on_phones_a_press_on_a_picture_opens_its_example() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.prefers(Theme::Dark, true)?;
     for (width, id) in [(320, "one-crash"), (390, "five")] {
         reader.width(width)?;
@@ -91,7 +91,7 @@ fn on_phones_a_press_on_a_picture_opens_its_example() -> Outcome {
 
 #[test]
 fn keys_that_come_faster_than_frames_all_count() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.press("examples")?;
     reader.keys("lost write")?;
     reader.js("for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown']) \
@@ -103,7 +103,7 @@ fn keys_that_come_faster_than_frames_all_count() -> Outcome {
 
 #[test]
 fn enter_waits_for_the_search_to_load() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.press("examples")?;
     reader.keys("Half the cluster is gone{Enter}")?;
     reader.shows_example("local-quorum")?;

@@ -30,7 +30,7 @@ pub(crate) fn check_picture(reader: &Reader, id: &str, least_share: f64) -> Outc
     )?;
     reader.settle()?;
     let seen = reader.js(PICTURE)?;
-    let scenario = parse(&format!("v=1&s={id}")).scenario;
+    let scenario = parse(&format!("v=2&s={id}")).scenario;
     let mut about_ns = None;
     if reader.js("return !!document.querySelector('svg.sequence')")? == true {
         let view = catalog::shown_views(&scenario).next().ok_or("no view")?;
@@ -51,11 +51,11 @@ pub(crate) fn check_picture(reader: &Reader, id: &str, least_share: f64) -> Outc
 
 #[test]
 fn the_picture_is_on_the_first_screen_of_a_tablet_or_a_large_screen() -> Outcome {
-    let reader = Reader::open("v=1")?;
+    let reader = Reader::open("v=2")?;
     for (width, height) in [(768, 1024), (1024, 768), (1920, 1080)] {
         reader.size(width, height)?;
         for id in ["crash-modes", "raft", "quarter", "two-dcs", "payment"] {
-            reader.follow_here(&format!("v=1&s={id}"))?;
+            reader.follow_here(&format!("v=2&s={id}"))?;
             check_picture(&reader, id, 0.4)
                 .map_err(|failure| Failure::new(format!("{id} at {width}: {failure:?}")))?;
         }
@@ -65,7 +65,7 @@ fn the_picture_is_on_the_first_screen_of_a_tablet_or_a_large_screen() -> Outcome
 
 #[test]
 fn the_drawer_filters_the_settings_and_leaves_the_picture_where_it_is() -> Outcome {
-    let reader = Reader::open("v=1&s=crash-modes&modes=1")?;
+    let reader = Reader::open("v=2&s=crash-modes&modes=1")?;
     let before = reader.centre(".stage svg")?;
     reader.js("window.stage = document.querySelector('.stage')")?;
     reader.tab("settings")?;
@@ -91,7 +91,7 @@ fn the_drawer_filters_the_settings_and_leaves_the_picture_where_it_is() -> Outco
 
 #[test]
 fn a_clicker_steps_through_a_presentation_wherever_the_focus_is() -> Outcome {
-    let reader = Reader::open("v=1&s=crash-modes&at=0ms&present")?;
+    let reader = Reader::open("v=2&s=crash-modes&at=0ms&present")?;
     let seen = "return ['.top', '.next', '.second', 'h1', '.stage svg'].map(it => document.querySelector(it).checkVisibility())";
     assert_eq!(reader.js(seen)?, json!([false, false, false, true, true]));
     reader.check_access()?;
@@ -106,7 +106,7 @@ fn a_clicker_steps_through_a_presentation_wherever_the_focus_is() -> Outcome {
     assert_eq!(clock()?, first);
     reader.keys("{Escape}")?;
     reader.press("present")?;
-    assert!(reader.url()?.contains("?present#v=1&s=crash-modes"), "{}", reader.url()?);
+    assert!(reader.url()?.contains("?present#v=2&s=crash-modes"), "{}", reader.url()?);
     reader.check()
 }
 
@@ -123,7 +123,7 @@ fn the_header_fits_at_every_width() -> Outcome {
             Ok(())
         })
     };
-    let (playground, lessons) = (Reader::open("v=1&s=ring")?, Page::at("learn/")?);
+    let (playground, lessons) = (Reader::open("v=2&s=ring")?, Page::at("learn/")?);
     fits(&playground, ".page")?;
     fits(&lessons, ".site")
 }

@@ -54,9 +54,9 @@ fn on_a_phone_the_links_of_the_header_are_a_menu() -> Outcome {
 
 #[test]
 fn old_links_to_the_root_open_the_playground() -> Outcome {
-    let page = Page::at("#v=1&s=three-each")?;
+    let page = Page::at("#v=2&s=three-each")?;
     page.wait("the playground", "location.pathname.endsWith('/play/') && document.querySelector('.page')")?;
-    assert!(page.url()?.ends_with("play/#v=1&s=three-each"), "{}", page.url()?);
+    assert!(page.url()?.ends_with("play/#v=2&s=three-each"), "{}", page.url()?);
     Ok(())
 }
 
@@ -195,7 +195,7 @@ fn simulated_writes(round_trips: [[u32; 3]; 3], leader: usize) -> Outcome<Vec<St
         }
     }
     let address = format!(
-        "v=1&repl=raft&nodes=5&clients=3&first=n1&timer=3s.4s&beat=100ms&timeout=2s&until=8s&link={}\
+        "v=2&repl=raft&nodes=5&clients=3&first=n1&timer=3s.4s&beat=100ms&timeout=2s&until=8s&link={}\
          &do=2000.put.x.1.c1.n1_4000.put.x.2.c2.n1_6000.put.x.3.c3.n1",
         links.join("_")
     );

@@ -37,7 +37,7 @@ fn tab_stops(reader: &Reader) -> Outcome<Vec<String>> {
 
 #[test]
 fn tab_reaches_everything_in_reading_order() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     let reached = tab_stops(&reader)?;
     assert_eq!(reader.js(FOCUSABLE)?, serde_json::json!(reached));
     let order =
@@ -53,7 +53,7 @@ fn tab_reaches_everything_in_reading_order() -> Outcome {
 
 #[test]
 fn arrow_keys_move_along_the_ring_and_enter_opens_the_owners_menu() -> Outcome {
-    let reader = Reader::open("v=1&s=four-each")?;
+    let reader = Reader::open("v=2&s=four-each")?;
     let ring = reader.find(".ring .hit")?;
     let now = || -> Outcome<String> { Ok(ring.attribute("aria-valuenow")?.unwrap_or_default()) };
     reader.focus_on(".ring .hit")?;
@@ -91,8 +91,8 @@ fn arrow_keys_move_along_the_ring_and_enter_opens_the_owners_menu() -> Outcome {
 
 #[test]
 fn pressing_k_on_the_ring_stops_the_owner() -> Outcome {
-    let start = State::open("v=1&s=four-each");
-    let reader = Reader::open("v=1&s=four-each")?;
+    let start = State::open("v=2&s=four-each");
+    let reader = Reader::open("v=2&s=four-each")?;
     reader.focus_on(".ring .hit")?;
     reader.keys("{End}k")?;
     let off = edited(&start, Edit::Power(Unit::Node(NodeId(1)), false));
@@ -106,7 +106,7 @@ fn pressing_k_on_the_ring_stops_the_owner() -> Outcome {
 
 #[test]
 fn arrow_keys_move_along_the_chart_and_its_menu_returns_the_focus() -> Outcome {
-    let reader = Reader::open("v=1&s=four-each")?;
+    let reader = Reader::open("v=2&s=four-each")?;
     let row = || reader.js("return document.activeElement.getAttribute('aria-label')");
     let row = || -> Outcome<String> { Ok(row()?.as_str().unwrap_or_default().replace('\u{202f}', " ")) };
     reader.tab("why")?;
@@ -132,8 +132,8 @@ fn arrow_keys_move_along_the_chart_and_its_menu_returns_the_focus() -> Outcome {
 
 #[test]
 fn each_arrow_key_press_on_the_slider_can_be_undone() -> Outcome {
-    let start = State::open("v=1&s=cassandra-16");
-    let reader = Reader::open("v=1&s=cassandra-16")?;
+    let start = State::open("v=2&s=cassandra-16");
+    let reader = Reader::open("v=2&s=cassandra-16")?;
     reader.tab("settings")?;
     reader.focus_on("[name=vnodes]")?;
     reader.keys("{ArrowRight}")?;
@@ -158,12 +158,12 @@ fn each_arrow_key_press_on_the_slider_can_be_undone() -> Outcome {
 
 #[test]
 fn a_question_mark_opens_help_except_in_text_fields() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     let is_open = || reader.js("return document.querySelector('#help').open");
     reader.reveal("[name=key]")?.type_keys("?")?;
     assert_eq!(is_open()?, false);
     reader.keys("{Control+z}")?;
-    reader.shows(&State::open("v=1&s=quarter"))?;
+    reader.shows(&State::open("v=2&s=quarter"))?;
     reader.focus_on("[name=menu]")?;
     reader.keys("?")?;
     assert_eq!(is_open()?, true);
@@ -175,7 +175,7 @@ fn a_question_mark_opens_help_except_in_text_fields() -> Outcome {
 
 #[test]
 fn the_focus_is_never_left_nowhere() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter&vnodes=8")?;
+    let reader = Reader::open("v=2&s=quarter&vnodes=8")?;
     reader.press("reset")?;
     assert_eq!(reader.focus()?, "menu");
     reader.press("edit")?;
@@ -190,7 +190,7 @@ fn the_focus_is_never_left_nowhere() -> Outcome {
 
 #[test]
 fn a_link_in_the_help_closes_it() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.keys("?")?;
     reader.focus_on("#help [href$=one-each]")?;
     reader.keys("{Enter}")?;
@@ -201,10 +201,10 @@ fn a_link_in_the_help_closes_it() -> Outcome {
 #[test]
 fn a_handle_is_a_slider_that_says_its_value() -> Outcome {
     for (address, label, key) in [
-        ("v=1&s=quarter", "Token of D", "{ArrowRight}"),
-        ("v=1&s=crash-modes&modes=1&picture=scale", "crashes", "{ArrowRight}"),
-        ("v=1&s=crash-modes&modes=1&picture=scale", "Latency from", "{ArrowRight}"),
-        ("v=1&s=crash-modes&modes=1&picture=story", "n1 crashes", "{ArrowDown}"),
+        ("v=2&s=quarter", "Token of D", "{ArrowRight}"),
+        ("v=2&s=crash-modes&modes=1&picture=scale", "crashes", "{ArrowRight}"),
+        ("v=2&s=crash-modes&modes=1&picture=scale", "Latency from", "{ArrowRight}"),
+        ("v=2&s=crash-modes&modes=1&picture=story", "n1 crashes", "{ArrowDown}"),
     ] {
         let reader = Reader::open(address)?;
         assert_eq!(reader.text(".headline [role=status]")?, "", "it opens in silence");
@@ -218,7 +218,7 @@ fn a_handle_is_a_slider_that_says_its_value() -> Outcome {
 
 #[test]
 fn a_menu_closes_when_the_focus_leaves_it() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.focus_on("[data-part=token-4-0]")?;
     reader.keys("{Enter}")?;
     reader.wait_for(".menu")?;

@@ -45,10 +45,10 @@ pub(crate) fn assert_same(here: &Value, there: &Value, what: &str) {
 
 #[test]
 fn sharing_copies_the_full_link_to_the_clipboard() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     allow_clipboard(&reader)?;
     reader.act("Add")?;
-    let link = link(&edited(&State::open("v=1&s=quarter"), Edit::AddNode).scenario().address())?;
+    let link = link(&edited(&State::open("v=2&s=quarter"), Edit::AddNode).scenario().address())?;
     reader.press("share")?;
     reader.press_for_notice("copy", "Copied")?;
     let headline = quorate_model::scenario::Text::escape(&reader.text("h1")?);
@@ -58,7 +58,7 @@ fn sharing_copies_the_full_link_to_the_clipboard() -> Outcome {
 
 #[test]
 fn a_copied_link_reproduces_the_page_exactly() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.open_example("cassandra-16")?;
     reader.press("more")?;
     reader.choose("hash", "md5")?;
@@ -93,7 +93,7 @@ fn a_copied_link_reproduces_the_page_exactly() -> Outcome {
 #[test]
 fn old_links_to_the_home_page_open_the_playground() -> Outcome {
     let reader = Reader::blank()?;
-    for (old, headline) in [("#v=1&s=twelve", "Node-L joined"), ("?v=1&s=ring", "Node-D joined")] {
+    for (old, headline) in [("#v=2&s=twelve", "Node-L joined"), ("?v=2&s=ring", "Node-D joined")] {
         reader.go("about:blank")?;
         reader.go(&format!("{}{old}", site()?.url()))?;
         reader.wait("the playground", "location.pathname.endsWith('/play/')")?;
@@ -106,11 +106,11 @@ fn old_links_to_the_home_page_open_the_playground() -> Outcome {
 #[test]
 fn a_query_string_works_as_an_address_and_keeps_foreign_fields() -> Outcome {
     let reader = Reader::blank()?;
-    reader.go(&format!("{}play/?utm_source=mail&v=1&s=twelve&fbclid=x", site()?.url()))?;
+    reader.go(&format!("{}play/?utm_source=mail&v=2&s=twelve&fbclid=x", site()?.url()))?;
     reader.rest()?;
     reader.says("h1", "Node-L joined")?;
     assert_eq!(reader.text(".problems")?, "(not there)");
     reader.act("Remove")?;
-    assert_eq!(reader.address()?, "v=1&s=twelve&nodes=11&nodes0=12");
+    assert_eq!(reader.address()?, "v=2&s=twelve&nodes=11&nodes0=12");
     reader.check()
 }

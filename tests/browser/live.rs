@@ -5,9 +5,9 @@ use serde_json::json;
 
 use crate::{post::Post, reader::Reader};
 
-const RAFT: &str = "v=1&s=blank&repl=raft&show=raft&nodes=3&model=5&until=1s&do=500.put.x.1";
+const RAFT: &str = "v=2&s=blank&repl=raft&show=raft&nodes=3&until=1s&do=500.put.x.1";
 /// A leader is cut off, acknowledges a write, and crashes.
-const KAFKA: &str = "v=1&s=blank&sys=kafka.4-1&set=acks.1&nodes=5&model=5&timeout=30s\
+const KAFKA: &str = "v=2&s=blank&sys=kafka.4-1&set=acks.1&nodes=5&timeout=30s\
     &do=1s.put.x.17_4s.cut.leader.others_5s.put.x.18_6s.kill.leader_50s.get.x&until=60s&show=time";
 const LEADER: &str = ".on-stage [aria-label^=Crash][aria-label*='(leader']";
 const CURRENT: &str = ".cues [aria-current]";

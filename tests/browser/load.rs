@@ -10,7 +10,7 @@ fn mark(label: &str) -> String {
 
 #[test]
 fn a_reader_tries_cures_on_a_hot_key_until_one_works() -> Outcome {
-    let reader = Reader::open("v=1&s=celebrity")?;
+    let reader = Reader::open("v=2&s=celebrity")?;
     reader.says("h1", "overloaded p7")?;
     reader.check_access()?;
     for (cure, headline) in
@@ -29,13 +29,13 @@ fn a_reader_tries_cures_on_a_hot_key_until_one_works() -> Outcome {
 
 #[test]
 fn a_reader_splits_a_range_by_hand_and_searches_an_index() -> Outcome {
-    let reader = Reader::open("v=1&s=fifth-node")?;
+    let reader = Reader::open("v=2&s=fifth-node")?;
     reader.says(".board", "16 ranges")?;
     reader.focus_on(&mark("From aa"))?;
     reader.keys("{Enter}")?;
     reader.find(".menu button[name=choice]")?.click()?;
     reader.says(".board", "17 ranges")?;
-    reader.follow_here("v=1&s=stale-index")?;
+    reader.follow_here("v=2&s=stale-index")?;
     reader.says("h1", "missed a row")?;
     reader.focus_on(&mark("Find red"))?;
     reader.keys("{Enter}")?;

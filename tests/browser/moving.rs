@@ -6,7 +6,7 @@ use crate::reader::Reader;
 
 #[test]
 fn a_reader_crashes_the_copier_by_keyboard() -> Outcome {
-    let reader = Reader::open("v=1&s=reshard")?;
+    let reader = Reader::open("v=2&s=reshard")?;
     reader.says("h1", "200")?;
     reader.says(".player .instant", "min of 67")?;
     reader.check_access()?;
@@ -24,7 +24,7 @@ fn a_reader_crashes_the_copier_by_keyboard() -> Outcome {
 fn dragging_the_switch_to_the_left_makes_writes_wait_longer() -> Outcome {
     let reader = Reader::blank()?;
     reader.size(1_280, 1_100)?;
-    reader.follow("v=1&s=reshard&hold=never")?;
+    reader.follow("v=2&s=reshard&hold=never")?;
     reader.says("h1", "550")?;
     let (x, y) = reader.centre(".board .handle")?;
     reader.drag((x, y), (x - 160, y))?;

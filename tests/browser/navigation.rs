@@ -9,8 +9,8 @@ use crate::{
     slow::{CANCEL_RUNS, SLOW},
 };
 
-const START: &str = "v=1&s=quarter";
-const NEXT: &str = "v=1&s=quarter&rf=2";
+const START: &str = "v=2&s=quarter";
+const NEXT: &str = "v=2&s=quarter&rf=2";
 
 fn entries(reader: &Reader) -> Outcome<u64> {
     Ok(reader.js("return history.length")?.as_u64().unwrap_or_default())
@@ -35,7 +35,7 @@ fn an_address_that_arrives_as_a_run_ends_stays() -> Outcome {
         let reader = Reader::open(START)?;
         just_before_writing(&reader, "s=twelve", &format!("location.hash = {NEXT:?}"))?;
         if is_link {
-            reader.js("location.hash = 'v=1&s=twelve'")?;
+            reader.js("location.hash = 'v=2&s=twelve'")?;
         } else {
             reader.open_example("twelve")?;
         }
@@ -43,7 +43,7 @@ fn an_address_that_arrives_as_a_run_ends_stays() -> Outcome {
         assert_eq!(reader.address()?, NEXT);
         reader.shows(&State::open(NEXT))?;
         reader.back()?;
-        assert_eq!(reader.address()?, if is_link { "v=1&s=twelve" } else { START });
+        assert_eq!(reader.address()?, if is_link { "v=2&s=twelve" } else { START });
         reader.check()?;
     }
     Ok(())
@@ -74,7 +74,7 @@ fn a_state_that_is_drawn_after_back_does_not_replace_its_address() -> Outcome {
 
 #[test]
 fn a_hand_written_link_is_one_entry() -> Outcome {
-    let link = "v=1&s=ring&vnodes=4&nodes=5";
+    let link = "v=2&s=ring&vnodes=4&nodes=5";
     let reader = Reader::open(START)?;
     let before = entries(&reader)?;
     reader.follow_here(link)?;
@@ -90,12 +90,12 @@ fn an_address_that_arrives_while_the_program_loads_is_opened() -> Outcome {
     let reader = Reader::blank()?;
     let hold = "const get = fetch; fetch = async (...all) => { await new Promise(go => { window.go = go; }); fetch = get; return get(...all); }";
     reader.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": hold }))?;
-    reader.show("v=1&s=twelve")?;
+    reader.show("v=2&s=twelve")?;
     reader.wait("the program to ask for its files", "window.go")?;
     reader.js(&format!("location.hash = {NEXT:?}; go()"))?;
     reader.shows(&State::open(NEXT))?;
     reader.back()?;
-    reader.shows(&State::open("v=1&s=twelve"))
+    reader.shows(&State::open("v=2&s=twelve"))
 }
 
 #[test]
@@ -115,11 +115,11 @@ fn an_edit_after_a_cancelled_link_leaves_that_link_in_the_history() -> Outcome {
 #[test]
 fn presenting_keeps_an_address_that_came_as_a_query() -> Outcome {
     let reader = Reader::blank()?;
-    reader.go(&format!("{}play/?v=1&s=twelve", site()?.url()))?;
+    reader.go(&format!("{}play/?v=2&s=twelve", site()?.url()))?;
     reader.says("h1", "Node-L joined")?;
     reader.rest()?;
     reader.press("present")?;
     reader.wait("the presentation", "location.search === '?present'")?;
-    assert!(reader.url()?.ends_with("?present#v=1&s=twelve"), "{}", reader.url()?);
+    assert!(reader.url()?.ends_with("?present#v=2&s=twelve"), "{}", reader.url()?);
     reader.check()
 }

@@ -44,7 +44,7 @@ fn choose(reader: &Reader, name: &str, text: &[u8]) -> Outcome {
 
 #[test]
 fn typed_keys_appear_in_the_address_as_count_and_digest() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.press("keys")?;
     reader.find("[name=own-keys]")?.type_keys("alpha\nbeta\ngamma")?;
     reader.press("count-own")?;
@@ -55,7 +55,7 @@ fn typed_keys_appear_in_the_address_as_count_and_digest() -> Outcome {
     reader.says(".second", "your 3 keys changed owner")?;
     let keys = named(Format::Lines, b"alpha\nbeta\ngamma");
     let address = reader.address()?;
-    assert_eq!(address, format!("v=1&s=quarter&file=3.{:016x}", keys.digest));
+    assert_eq!(address, format!("v=2&s=quarter&file=3.{:016x}", keys.digest));
     assert_eq!(reader.focus()?, "keys", "the focus comes back");
     // The keys must not appear in the address or in any request.
     let sent = reader.js("return performance.getEntriesByType('resource').filter(entry => !/\\.(js|css|wasm|svg|woff2)$|glossary\\.txt$|search\\.json$/.test(entry.name)).length")?;
@@ -65,20 +65,20 @@ fn typed_keys_appear_in_the_address_as_count_and_digest() -> Outcome {
 
 #[test]
 fn a_file_in_utf16_has_the_keys_of_its_twin_in_utf8() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.press("keys")?;
     let bytes: Vec<u8> = "\u{feff}ann\r\nzoë\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
     choose(&reader, "marked.txt", &bytes)?;
     reader.says(".own", "2 keys are used: ann, zoë")?;
     let keys = named(Format::Lines, "ann\nzoë\n".as_bytes());
-    assert_eq!(reader.address()?, format!("v=1&s=quarter&file=2.{:016x}", keys.digest));
+    assert_eq!(reader.address()?, format!("v=2&s=quarter&file=2.{:016x}", keys.digest));
     reader.check()
 }
 
 #[test]
 fn a_link_with_missing_keys_asks_for_the_file() -> Outcome {
     let keys = named(Format::Lines, b"a\nb\nc\n");
-    let address = format!("v=1&s=quarter&file={}.{:016x}", keys.count, keys.digest);
+    let address = format!("v=2&s=quarter&file={}.{:016x}", keys.count, keys.digest);
     let reader = Reader::open(&address)?;
     reader.says(".problems", "This link uses 3 keys from a file that was not shared.")?;
     reader.says("h1", "D joined and now owns 25% of the data, all of it from B.")?;
@@ -96,7 +96,7 @@ fn a_link_with_missing_keys_asks_for_the_file() -> Outcome {
 
 #[test]
 fn moved_keys_are_not_claimed_if_the_file_is_missing() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter&file=3.00c0ffee00c0ffee")?;
+    let reader = Reader::open("v=2&s=quarter&file=3.00c0ffee00c0ffee")?;
     let second = reader.text(".second")?;
     assert!(!second.contains("changed owner"), "nobody knows how many moved: {second}");
     Ok(())
@@ -104,7 +104,7 @@ fn moved_keys_are_not_claimed_if_the_file_is_missing() -> Outcome {
 
 #[test]
 fn the_first_column_of_a_csv_is_read_and_bad_lines_are_shown() -> Outcome {
-    let reader = Reader::open("v=1&s=ring")?;
+    let reader = Reader::open("v=2&s=ring")?;
     reader.press("keys")?;
     let mut text = b"\"user:1, the first\",x\nuser:2\n,empty\n\xff\xfe,bad\n".to_vec();
     text.extend_from_slice(&vec![b'x'; 70_000]);
@@ -124,13 +124,13 @@ fn the_first_column_of_a_csv_is_read_and_bad_lines_are_shown() -> Outcome {
     reader.says(".own", "used: k1")?;
     reader.keys("{Escape}")?;
     let keys = named(Format::Csv { has_header: true }, b"id;x,y\nk1,2\n");
-    assert_eq!(reader.address()?, format!("v=1&s=ring&file=1.{:016x}", keys.digest));
+    assert_eq!(reader.address()?, format!("v=2&s=ring&file=1.{:016x}", keys.digest));
     reader.check()
 }
 
 #[test]
 fn the_page_stays_responsive_while_counting_a_million_keys() -> Outcome {
-    let reader = Reader::open("v=1&s=ring")?;
+    let reader = Reader::open("v=2&s=ring")?;
     reader.press("keys")?;
     let turns = reader.js_async(&PASTE.replace("COUNT", "1_000_000"))?;
     assert!(turns.as_u64() > Some(5), "the page froze: {turns} turns");
@@ -146,7 +146,7 @@ fn the_page_stays_responsive_while_counting_a_million_keys() -> Outcome {
 
 #[test]
 fn cancelling_a_file_leaves_everything_unchanged() -> Outcome {
-    let reader = Reader::open("v=1&s=ring")?;
+    let reader = Reader::open("v=2&s=ring")?;
     reader.press("keys")?;
     let text = "session of a reader\n".repeat(2_000_000);
     // Use an in-page script to press the button as soon as it appears. The driver might not find it until the whole file has been
@@ -162,7 +162,7 @@ fn cancelling_a_file_leaves_everything_unchanged() -> Outcome {
     assert!(!reader.text(".own")?.contains("are used"));
     reader.keys("{Escape}")?;
     reader.says("[name=keys]", "100,000: k0 to k99999")?;
-    assert_eq!(reader.address()?, "v=1&s=ring");
+    assert_eq!(reader.address()?, "v=2&s=ring");
     reader.check()
 }
 
@@ -174,7 +174,7 @@ fn fill(reader: &Reader, field: &str, text: &str) -> Outcome {
 
 #[test]
 fn typed_text_survives_errors_and_shuffling_in_other_fields() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.press("keys")?;
     fill(&reader, "prefix", "order/")?;
     reader.press("shuffle")?;
@@ -188,7 +188,7 @@ fn typed_text_survives_errors_and_shuffling_in_other_fields() -> Outcome {
 
 #[test]
 fn generated_keys_depend_on_count_prefix_and_seed() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.press("keys")?;
     fill(&reader, "count", "2000000")?;
     reader.press("count-generated")?;
@@ -198,6 +198,6 @@ fn generated_keys_depend_on_count_prefix_and_seed() -> Outcome {
     }
     reader.says(".second", "of the 5,000 keys in our sample changed owner")?;
     reader.keys("{Escape}")?;
-    assert_eq!(reader.address()?, "v=1&s=quarter&keys=5000&kpre=order-2F&kseed=7");
+    assert_eq!(reader.address()?, "v=2&s=quarter&keys=5000&kpre=order-2F&kseed=7");
     reader.check()
 }

@@ -71,7 +71,7 @@ fn without_an_address_the_page_opens_an_example_that_is_easy_to_read() -> Outcom
 
 #[test]
 fn a_term_is_explained_when_it_has_the_focus() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.tab("why")?;
     reader.wait("the glossary", "document.querySelector('.because .term')")?;
     reader.js("document.querySelector('.because .term').focus()")?;
@@ -87,8 +87,8 @@ fn a_term_is_explained_when_it_has_the_focus() -> Outcome {
 
 #[test]
 fn every_edit_shows_its_effect_and_can_be_undone() -> Outcome {
-    let start = State::open("v=1&s=ring");
-    let reader = Reader::open("v=1&s=ring")?;
+    let start = State::open("v=2&s=ring");
+    let reader = Reader::open("v=2&s=ring")?;
     reader.shows(&start)?;
     reader.act("Add")?;
     let five = edited(&start, Edit::AddNode);
@@ -118,10 +118,10 @@ fn every_edit_shows_its_effect_and_can_be_undone() -> Outcome {
 
 #[test]
 fn examples_and_views_are_steps_of_the_back_button_but_tuning_is_not() -> Outcome {
-    let reader = Reader::open("v=1&s=ring")?;
+    let reader = Reader::open("v=2&s=ring")?;
     reader.open_example("twelve")?;
     let twelve =
-        edited(&State::open("v=1&s=ring"), Edit::Preset(preset::find("twelve").expect("an example")));
+        edited(&State::open("v=2&s=ring"), Edit::Preset(preset::find("twelve").expect("an example")));
     reader.shows(&twelve)?;
     assert_eq!(
         reader.js("return document.title")?,
@@ -133,13 +133,13 @@ fn examples_and_views_are_steps_of_the_back_button_but_tuning_is_not() -> Outcom
     reader.view("racks")?;
     reader.wait("the racks", "document.querySelector('svg.racks')")?;
     reader.open_example("quarter")?;
-    reader.shows(&State::open("v=1&s=quarter"))?;
+    reader.shows(&State::open("v=2&s=quarter"))?;
     reader.js("history.back()")?;
     reader.wait("the racks", "document.querySelector('svg.racks') && !document.querySelector('svg.ring')")?;
     reader.js("history.back()")?;
     reader.shows(&eleven)?;
     reader.js("history.back()")?;
-    reader.shows(&State::open("v=1&s=ring"))?;
+    reader.shows(&State::open("v=2&s=ring"))?;
     reader.js("history.forward()")?;
     reader.shows(&eleven)?;
     reader.check()
@@ -147,7 +147,7 @@ fn examples_and_views_are_steps_of_the_back_button_but_tuning_is_not() -> Outcom
 
 #[test]
 fn another_view_keeps_the_cluster_and_undo_returns() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.view("leaderless")?;
     reader.says(".sentence", "4 nodes")?;
     reader.press("scale")?;
@@ -155,16 +155,16 @@ fn another_view_keeps_the_cluster_and_undo_returns() -> Outcome {
     reader.press("undo")?;
     reader.check_access()?;
     reader.press("undo")?;
-    reader.shows(&State::open("v=1&s=quarter"))?;
+    reader.shows(&State::open("v=2&s=quarter"))?;
     reader.check()
 }
 
 #[test]
 fn an_impossible_edit_explains_itself_and_changes_nothing() -> Outcome {
-    let reader = Reader::open("v=1&s=ring&rf=1000&rf0=1000")?;
+    let reader = Reader::open("v=2&s=ring&rf=1000&rf0=1000")?;
     reader.press("more")?;
     reader.says(".refusal", "must be between 1 and 1,000")?;
-    reader.shows(&State::open("v=1&s=ring&rf=1000&rf0=1000"))?;
+    reader.shows(&State::open("v=2&s=ring&rf=1000&rf0=1000"))?;
     reader.act("Add")?;
     let refusals = reader
         .js("return [...document.querySelectorAll('.refusal')].map(one => one.textContent).join('')")?;
@@ -174,19 +174,19 @@ fn an_impossible_edit_explains_itself_and_changes_nothing() -> Outcome {
 
 #[test]
 fn a_chosen_theme_replaces_that_of_the_address() -> Outcome {
-    let reader = Reader::open("v=1&s=ring&theme=dark")?;
+    let reader = Reader::open("v=2&s=ring&theme=dark")?;
     let paper = "return getComputedStyle(document.documentElement).backgroundColor";
     let dark = reader.js(paper)?;
     reader.press("theme")?;
-    assert_eq!(reader.address()?, "v=1&s=ring");
+    assert_eq!(reader.address()?, "v=2&s=ring");
     assert_ne!(reader.js(paper)?, dark);
     Ok(())
 }
 
 #[test]
 fn the_node_menu_sets_name_weight_and_power() -> Outcome {
-    let start = State::open("v=1&s=quarter");
-    let reader = Reader::open("v=1&s=quarter")?;
+    let start = State::open("v=2&s=quarter");
+    let reader = Reader::open("v=2&s=quarter")?;
     let open = |node: &str| reader.reveal(&format!(".shares [data-part={node}][role=button]"))?.click();
     // Clear hover and focus first, or the middle of the ring would describe the row's node.
     let shows = |state: &State| -> Outcome {
@@ -225,14 +225,14 @@ fn the_node_menu_sets_name_weight_and_power() -> Outcome {
 
 #[test]
 fn a_typed_key_is_traced_in_text_and_picture() -> Outcome {
-    let reader = Reader::open("v=1&s=ring")?;
+    let reader = Reader::open("v=2&s=ring")?;
     reader.tab("why")?;
     let walk = reader.text(".walk")?;
     let field = reader.reveal("[name=key]")?;
     field.clear()?;
     field.type_keys("user:alice\u{e007}")?;
     let text = quorate_model::scenario::Text::new("user:alice").expect("a text");
-    let state = edited(&State::open("v=1&s=ring"), Edit::set("pick", text.escaped()));
+    let state = edited(&State::open("v=2&s=ring"), Edit::set("pick", text.escaped()));
     // A typed key is the headline, although a node has joined.
     reader.says("h1", &format!("{}.", quorate_figures::ring::walk_title(state.run())))?;
     reader.says(".centre .replicas", "user:alice")?;

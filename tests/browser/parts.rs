@@ -67,7 +67,7 @@ fn a_view_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
     for (view, part) in VIEWS {
         let reader = Reader::blank()?;
         block_part(&reader, part, ANY_PAGE)?;
-        reader.follow("v=1&s=quarter")?;
+        reader.follow("v=2&s=quarter")?;
         reader.view(match view {
             "time" => "leader",
             "leaders" => "multi",
@@ -110,7 +110,7 @@ fn change_build(reader: &Reader, file: &str, condition: &str) -> Outcome {
 fn a_view_from_another_build_is_refused() -> Outcome {
     let reader = Reader::blank()?;
     update(&reader, &new_files_of("racks", ANY_PAGE)?[0])?;
-    reader.follow("v=1&s=quarter")?;
+    reader.follow("v=2&s=quarter")?;
     reader.view("racks")?;
     reader.says(".loading", "the site may have been updated")?;
     reader.wait(
@@ -123,7 +123,7 @@ fn a_view_from_another_build_is_refused() -> Outcome {
 fn a_file_of_an_earlier_build_in_the_cache_is_fetched_again() -> Outcome {
     let reader = Reader::blank()?;
     change_build(&reader, &files_of(&["playground"])?[0], "options?.cache !== 'reload'")?;
-    reader.show("v=1&s=twelve")?;
+    reader.show("v=2&s=twelve")?;
     reader.wait_for(".lost, #app:not([aria-busy])")?;
     assert_eq!(reader.js("return [!!document.querySelector('.lost'), renewed.length]")?, json!([false, 1]));
     reader.shows_example("twelve")
@@ -133,7 +133,7 @@ fn a_file_of_an_earlier_build_in_the_cache_is_fetched_again() -> Outcome {
 fn a_program_from_another_build_is_refused() -> Outcome {
     let reader = Reader::blank()?;
     update(&reader, "playground_bg.wasm")?;
-    reader.show("v=1&s=twelve")?;
+    reader.show("v=2&s=twelve")?;
     reader.says(".lost", "The site was updated")
 }
 
@@ -142,7 +142,7 @@ fn a_page_that_cannot_start_can_be_tried_again() -> Outcome {
     for file in ["playground_bg.wasm", &files_of(&["playground"])?[0]] {
         let reader = Reader::blank()?;
         block(&reader, &[file])?;
-        reader.show("v=1&s=twelve")?;
+        reader.show("v=2&s=twelve")?;
         reader.says(".lost", "could not start")?;
         block(&reader, &[])?;
         reader.find(".lost button")?.click()?;
@@ -156,7 +156,7 @@ fn a_page_that_cannot_start_can_be_tried_again() -> Outcome {
 fn dialogs_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
     let reader = Reader::blank()?;
     block_part(&reader, "dialogs", ANY_PAGE)?;
-    reader.follow("v=1&s=quarter")?;
+    reader.follow("v=2&s=quarter")?;
     reader.press("share")?;
     reader.says("dialog[open]", "could not be loaded")?;
     reader.press("close")?;
@@ -169,7 +169,7 @@ fn dialogs_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
 
 #[test]
 fn a_ring_needs_no_other_settings_or_examples() -> Outcome {
-    let reader = Reader::open("v=1&s=ring&vnodes=8&theme=dark")?;
+    let reader = Reader::open("v=2&s=ring&vnodes=8&theme=dark")?;
     assert_eq!(reader.js(&format!("return {FETCHED}"))?, json!(files_of(RING_PAGE)?));
     assert_eq!(reader.js(&format!("return {}", has_fetched("vocabulary")?))?, false);
     Ok(())
@@ -179,8 +179,8 @@ fn a_ring_needs_no_other_settings_or_examples() -> Outcome {
 fn going_back_cancels_a_link_that_is_waiting_but_an_edit_does_not() -> Outcome {
     let reader = Reader::blank()?;
     block_part(&reader, "vocabulary", RING_PAGE)?;
-    reader.follow("v=1&s=quarter")?;
-    reader.js("location.hash = 'v=1&s=raft'")?;
+    reader.follow("v=2&s=quarter")?;
+    reader.js("location.hash = 'v=2&s=raft'")?;
     reader.says(".working", "could not be loaded")?;
     reader.keys("u")?;
     reader.says(".working", "could not be loaded")?;
@@ -194,9 +194,9 @@ fn a_view_or_link_waits_for_the_other_settings() -> Outcome {
     for is_link in [false, true] {
         let reader = Reader::blank()?;
         block_part(&reader, "vocabulary", RING_PAGE)?;
-        reader.follow("v=1&s=quarter")?;
+        reader.follow("v=2&s=quarter")?;
         if is_link {
-            reader.js("location.hash = 'v=1&s=crash-modes'")?;
+            reader.js("location.hash = 'v=2&s=crash-modes'")?;
         } else {
             reader.view("leader")?;
         }
@@ -218,7 +218,7 @@ fn the_drawer_loads_when_it_opens_and_can_be_tried_again() -> Outcome {
     {
         let reader = Reader::blank()?;
         block_part(&reader, part, earlier)?;
-        reader.follow(&format!("v=1&s={example}"))?;
+        reader.follow(&format!("v=2&s={example}"))?;
         reader.tab("settings")?;
         reader.says(".drawer .loading", "could not be loaded")?;
         reader.find(".stage svg")?;
@@ -232,9 +232,9 @@ fn the_drawer_loads_when_it_opens_and_can_be_tried_again() -> Outcome {
 /// A second start would reset the statics in a file, such as the list of loaded views.
 #[test]
 fn no_file_loads_twice_however_many_parts_need_it() -> Outcome {
-    let reader = Reader::open("v=1&s=crash-modes")?;
+    let reader = Reader::open("v=2&s=crash-modes")?;
     for example in ["raft", "discord", "quarter", "crash-modes"] {
-        reader.follow_here(&format!("v=1&s={example}"))?;
+        reader.follow_here(&format!("v=2&s={example}"))?;
         reader.shows_example(example)?;
     }
     let fetched: Vec<String> = serde_json::from_value(reader.js(&format!("return {FETCHED}"))?)?;

@@ -38,7 +38,7 @@ fn a_browser_without_light_dark_gets_the_light_colours() -> Outcome {
         document.adoptedStyleSheets.push(await new CSSStyleSheet().replace(text.replaceAll('light-dark(', 'unknown(')));
         link.remove();
     }";
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.prefers(Theme::Light, true)?;
     let light = reader.js(colours)?;
     reader.prefers(Theme::Dark, true)?;
@@ -70,7 +70,7 @@ fn the_task_comes_first_and_its_lists_are_not_cut() -> Outcome {
 
 #[test]
 fn a_printed_story_takes_the_width_of_the_paper() -> Outcome {
-    let reader = Reader::open("v=1&s=crash-modes&modes=1&picture=story")?;
+    let reader = Reader::open("v=2&s=crash-modes&modes=1&picture=story")?;
     reader.size(800, 1000)?;
     reader.cdp("Emulation.setEmulatedMedia", &json!({ "media": "print" }))?;
     reader.wait(

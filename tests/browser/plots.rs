@@ -6,7 +6,7 @@ use crate::reader::Reader;
 
 fn start(id: &str) -> Outcome<Reader> {
     let reader = Reader::blank()?;
-    reader.follow("v=1&s=ring")?;
+    reader.follow("v=2&s=ring")?;
     reader.press("new")?;
     reader.find(&format!("[name=start][value={id}]"))?.click()?;
     Ok(reader)

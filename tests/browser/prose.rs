@@ -45,7 +45,7 @@ fn next_and_previous_go_from_caption_to_caption_and_say_when_they_are_through() 
     post.inside(0, "figure.textContent = 'example: quarter'")?;
     post.wait_for("ready", 2)?;
     post.page.settle()?;
-    assert_eq!(post.inside(0, "[figure.scenario, figure.next()]")?, json!(["v=1&s=quarter", false]));
+    assert_eq!(post.inside(0, "[figure.scenario, figure.next()]")?, json!(["v=2&s=quarter", false]));
     post.page.check()
 }
 
@@ -75,7 +75,7 @@ fn words_show_numbers_move_time_change_settings_and_light_a_node() -> Outcome {
 
 #[test]
 fn a_figure_has_only_the_chosen_controls_and_its_own_headline_until_it_is_changed() -> Outcome {
-    let attributes = "scenario=v=1&s=quarter&scheme=mod&rf=1 picture=keys controls='key, remove D, servers' headline='Oh, {moved} keys!'";
+    let attributes = "scenario=v=2&s=quarter&scheme=mod&rf=1 picture=keys controls='key, remove D, servers' headline='Oh, {moved} keys!'";
     let post = open(attributes, "", "")?;
     shows(&post, "h2", "Oh, 742 keys!")?;
     assert_eq!(
@@ -93,9 +93,9 @@ fn a_figure_has_only_the_chosen_controls_and_its_own_headline_until_it_is_change
 fn mistakes_of_the_author_are_shown_and_reported() -> Outcome {
     for (attributes, content, code, words) in [
         ("", "nodes: 3\nat 2 ms n1 crahses", "text", "Line 2"),
-        ("scenario=v=1&s=quarter controls=vnode", "", "attribute", "there is no “vnode”"),
-        ("scenario=v=1&s=quarter headline={mvoed}", "", "attribute", "no “mvoed”"),
-        ("scenario=v=1&s=quarter picture=answers", "", "attribute", "nothing to show"),
+        ("scenario=v=2&s=quarter controls=vnode", "", "attribute", "there is no “vnode”"),
+        ("scenario=v=2&s=quarter headline={mvoed}", "", "attribute", "no “mvoed”"),
+        ("scenario=v=2&s=quarter picture=answers", "", "attribute", "nothing to show"),
     ] {
         let post = open(attributes, content, "")?;
         post.wait_for("error", 1)?;
@@ -129,7 +129,7 @@ fn a_missing_part_is_reported() -> Outcome {
         let (post, part) = (Post::open("")?, in_order[at]);
         crate::parts::block_part(&post.page, part, &in_order[..at])?;
         post.page.js(&format!(
-            "document.body.innerHTML = '<quorate-sim id=f0 scenario=v=1&s=crash-modes {attributes}>'"
+            "document.body.innerHTML = '<quorate-sim id=f0 scenario=v=2&s=crash-modes {attributes}>'"
         ))?;
         post.wait_for("error", 1)?;
         assert_eq!(post.told("error")?, json!(["f0", "network"]), "{part}");

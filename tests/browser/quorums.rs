@@ -6,7 +6,7 @@ use crate::reader::Reader;
 
 #[test]
 fn the_sum_the_menu_and_the_grid_change_the_picture() -> Outcome {
-    let reader = Reader::open("v=1&s=five")?;
+    let reader = Reader::open("v=2&s=five")?;
     reader.says("h1", "in at least 1 copy")?;
     reader.press("fewer-written")?;
     reader.says(".sets", "no copy in both")?;

@@ -10,7 +10,7 @@ use quorate_tests::webdriver::Outcome;
 use serde_json::json;
 
 /// Two partitions on six nodes. n1 and n4 are in r1, n2 and n5 in r2.
-const CLUSTER: &str = "v=1&s=blank&nodes=6&racks=3&assign=p1.n1.n2.n3_p2.n4.n5.n6&show=racks";
+const CLUSTER: &str = "v=2&s=blank&nodes=6&racks=3&assign=p1.n1.n2.n3_p2.n4.n5.n6&show=racks";
 
 fn scenario(reader: &Reader) -> Outcome<Scenario> {
     reader.rest()?;
@@ -121,7 +121,7 @@ fn a_leader_that_is_dropped_on_a_copy_hands_over_the_lead() -> Outcome {
 #[test]
 fn a_moved_copy_changes_only_its_own_cluster() -> Outcome {
     let address =
-        "v=1&s=blank&nodes=6&racks=3&scheme=slots&parts=2&place=spread&compare=on&place2=random&show=racks";
+        "v=2&s=blank&nodes=6&racks=3&scheme=slots&parts=2&place=spread&compare=on&place2=random&show=racks";
     for (start, expected) in [("copy", (2, 0)), ("second", (0, 2))] {
         let reader = Hand::Keyboard.open(address)?;
         reader.focus_on(&format!(".racks [data-part^={start}-1-]"))?;
@@ -138,7 +138,7 @@ fn a_moved_copy_changes_only_its_own_cluster() -> Outcome {
 
 #[test]
 fn on_a_ring_a_copy_stays_where_its_tokens_put_it() -> Outcome {
-    let reader = Hand::Mouse.open("v=1&s=two-dcs")?;
+    let reader = Hand::Mouse.open("v=2&s=two-dcs")?;
     let (before, from) = (reader.address()?, reader.centre(".racks [data-part^=copy]")?);
     reader.drag(from, (from.0 + 120, from.1))?;
     assert_eq!(scenario(&reader)?.address(), before);
@@ -149,7 +149,7 @@ fn on_a_ring_a_copy_stays_where_its_tokens_put_it() -> Outcome {
 
 #[test]
 fn a_closed_band_of_keys_opens_and_other_keys_can_be_named() -> Outcome {
-    let reader = Hand::Mouse.open("v=1&s=fourth-shard")?;
+    let reader = Hand::Mouse.open("v=2&s=fourth-shard")?;
     let rows = || reader.js("return document.querySelectorAll('svg.keys .key').length");
     let before = rows()?.as_u64().ok_or("no rows")?;
     reader.click_on("fold-1")?;

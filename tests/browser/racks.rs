@@ -73,15 +73,15 @@ fn shows(reader: &Reader, state: &State) -> Outcome {
 }
 
 fn open(id: &str) -> Outcome<(Reader, State)> {
-    let address = format!("v=1&s={id}");
+    let address = format!("v=2&s={id}");
     Ok((Reader::open(&address)?, State::open(&address)))
 }
 
 #[test]
 fn rack_examples_match_native_code() -> Outcome {
-    let reader = Reader::open("v=1")?;
+    let reader = Reader::open("v=2")?;
     for preset in bulk::sample(quorate_model::scenario::preset::all(), 4) {
-        let address = format!("v=1&s={}", preset.id);
+        let address = format!("v=2&s={}", preset.id);
         let state = State::open(&address);
         // If the time view is open as well, the headline describes the simulation instead of the racks.
         if state.run().racks().is_none()

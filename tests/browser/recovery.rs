@@ -18,7 +18,7 @@ const ADD: &str = "document.querySelector('.actions button')";
 
 #[test]
 fn after_a_panic_the_page_explains_and_continues() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.act("Add")?;
     reader.says("h1", "E joined")?;
     let address = reader.address()?;
@@ -26,7 +26,7 @@ fn after_a_panic_the_page_explains_and_continues() -> Outcome {
         reader.js(&click_and_panic(ADD))?;
         reader.says(".lost", "restarted with the last version that worked")?;
         reader.says(".lost", "refused by the test")?;
-        reader.says(".lost", "#v=1&s=quarter")?;
+        reader.says(".lost", "#v=2&s=quarter")?;
         reader.rest()?;
         let count = |selector| reader.js(&format!("return document.querySelectorAll('{selector}').length"));
         assert_eq!((count(".lost")?, count(".page")?), (1.into(), 1.into()));
@@ -54,13 +54,13 @@ fn offered_text(reader: &Reader) -> Outcome<serde_json::Value> {
 
 #[test]
 fn a_scenario_that_cannot_run_keeps_its_link_and_is_shown_as_text() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     allow_clipboard(&reader)?;
-    reader.js(&format!("{REFUSE_PICTURES}; location.hash = 'v=1&s=crash-modes&seed=77'"))?;
+    reader.js(&format!("{REFUSE_PICTURES}; location.hash = 'v=2&s=crash-modes&seed=77'"))?;
     reader.says(".lost", "can’t run this scenario")?;
     let text = offered_text(&reader)?;
     assert!(text.as_str().is_some_and(|text| text.contains("seed: 77")), "{text}");
-    assert_eq!(reader.address()?, "v=1&s=crash-modes&seed=77");
+    assert_eq!(reader.address()?, "v=2&s=crash-modes&seed=77");
     reader.check_access()?;
     reader.find("[name=copy-text]")?.click()?;
     reader.says("[name=copy-text]", "Copied")?;
@@ -72,7 +72,7 @@ fn a_scenario_that_cannot_run_keeps_its_link_and_is_shown_as_text() -> Outcome {
 
 #[test]
 fn a_typed_text_that_cannot_run_is_offered_as_it_was_typed() -> Outcome {
-    let reader = editing("v=1&s=quarter")?;
+    let reader = editing("v=2&s=quarter")?;
     reader.keys("# my own words")?;
     reader.address()?;
     reader.js(&format!("{REFUSE_PICTURES}; {ADD}.click()"))?;
@@ -84,7 +84,7 @@ fn a_typed_text_that_cannot_run_is_offered_as_it_was_typed() -> Outcome {
 
 #[test]
 fn share_has_its_preview_after_a_panic() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.js(&click_and_panic(ADD))?;
     reader.says(".lost", "restarted")?;
     reader.rest()?;

@@ -23,7 +23,7 @@ pub(crate) fn copied(reader: &Reader, name: &str) -> Outcome<String> {
 
 #[test]
 fn the_code_works_as_pasted_and_has_the_height_of_the_figure() -> Outcome {
-    let reader = Reader::open("v=1&s=crash-modes")?;
+    let reader = Reader::open("v=2&s=crash-modes")?;
     allow_clipboard(&reader)?;
     reader.press("share")?;
     reader.wait("the preview", PREVIEW)?;
@@ -75,7 +75,7 @@ fn share_opens_on_every_tab_and_picture_of_a_run_with_setups_and_a_what_if() -> 
     own.find(".next [name=what-if]")?.click()?;
     let with_what_if = own.address()?;
     assert!(with_what_if.contains("whatif="), "{with_what_if}");
-    for (address, setups) in [(with_what_if.as_str(), 2), ("v=1&s=crash-modes", 3)] {
+    for (address, setups) in [(with_what_if.as_str(), 2), ("v=2&s=crash-modes", 3)] {
         for picture in ["stage", "story", "scale"] {
             let reader = Reader::open(&format!("{address}&picture={picture}"))?;
             opens_whole(&reader)?;
@@ -93,11 +93,11 @@ fn share_opens_on_every_tab_and_picture_of_a_run_with_setups_and_a_what_if() -> 
 
 #[test]
 fn a_link_to_a_timeline_can_start_at_this_moment() -> Outcome {
-    let reader = Reader::open("v=1&s=crash-modes&at=30ms")?;
+    let reader = Reader::open("v=2&s=crash-modes&at=30ms")?;
     allow_clipboard(&reader)?;
     reader.keys("s")?;
     reader.wait("the dialog", "document.querySelector('dialog[open]')")?;
-    assert!(copied(&reader, "copy")?.starts_with(&link("v=1&s=crash-modes&at=30ms&sent=")?));
+    assert!(copied(&reader, "copy")?.starts_with(&link("v=2&s=crash-modes&at=30ms&sent=")?));
     reader.find("[name=moment]")?.click()?;
     reader.settle()?;
     assert!(!copied(&reader, "copy")?.contains("at=30ms"));
@@ -110,7 +110,7 @@ fn a_link_to_a_timeline_can_start_at_this_moment() -> Outcome {
 
 #[test]
 fn a_local_site_says_so_and_asks_where_it_will_be_published() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     let picture = "return decodeURIComponent(document.querySelector('.illustration').src)";
     // For the link, the code and the Markdown: whether it names this computer, the published site, and has a warning.
     let lines = "return [...document.querySelectorAll('.copy-line')].map(line => \
@@ -151,7 +151,7 @@ const DOWNLOADS: &str = "window.downloads = []; const blobs = new Map(), create 
 
 #[test]
 fn the_download_is_the_picture_that_the_dialog_shows() -> Outcome {
-    let reader = Reader::open("v=1&s=crash-modes")?;
+    let reader = Reader::open("v=2&s=crash-modes")?;
     allow_clipboard(&reader)?;
     reader.js(DOWNLOADS)?;
     reader.press("share")?;
@@ -187,7 +187,7 @@ fn the_download_is_the_picture_that_the_dialog_shows() -> Outcome {
         json!(["the-leader-crashes-what-is-lost.gif", "GIF89a"])
     );
 
-    reader.follow("v=1&s=crash-modes&modes=1&title=Ann-20waits&picture=story")?;
+    reader.follow("v=2&s=crash-modes&modes=1&title=Ann-20waits&picture=story")?;
     reader.js(DOWNLOADS)?;
     reader.press("share")?;
     assert_eq!(
@@ -199,7 +199,7 @@ fn the_download_is_the_picture_that_the_dialog_shows() -> Outcome {
 
 #[test]
 fn a_ring_has_nothing_that_moves_and_its_block_is_its_text() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter&rf=1")?;
+    let reader = Reader::open("v=2&s=quarter&rf=1")?;
     allow_clipboard(&reader)?;
     reader.press("share")?;
     assert_eq!(
@@ -216,14 +216,14 @@ fn a_ring_has_nothing_that_moves_and_its_block_is_its_text() -> Outcome {
     let read = from_text(text).scenario.map(|scenario| scenario.address());
     assert_eq!(
         read,
-        Some(quorate_model::scenario::parse("v=1&s=quarter&rf=1&title=Go-20-231").scenario.address())
+        Some(quorate_model::scenario::parse("v=2&s=quarter&rf=1&title=Go-20-231").scenario.address())
     );
     reader.check()
 }
 
 #[test]
 fn the_preview_loads_after_a_loss_of_connection() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.cdp("Network.enable", &json!({}))?;
     reader.cdp("Network.setBlockedURLs", &json!({ "urls": ["*/embed.js"] }))?;
     reader.press("share")?;
@@ -236,7 +236,7 @@ fn the_preview_loads_after_a_loss_of_connection() -> Outcome {
 
 #[test]
 fn the_dialog_fills_a_phone() -> Outcome {
-    let reader = Reader::open("v=1&s=crash-modes")?;
+    let reader = Reader::open("v=2&s=crash-modes")?;
     reader.prefers(Theme::Dark, true)?;
     for width in [320, 390] {
         reader.width(width)?;
@@ -254,11 +254,11 @@ fn the_dialog_fills_a_phone() -> Outcome {
 
 #[test]
 fn phones_send_the_link_with_their_share_sheet() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     reader.cdp("Emulation.setTouchEmulationEnabled", &json!({ "enabled": true, "maxTouchPoints": 1 }))?;
     reader.js("navigator.share = async (data) => { window.sent = data }")?;
     reader.press("share")?;
     reader.press("send")?;
-    assert_eq!(reader.js("return sent.url")?, link("v=1&s=quarter")?);
+    assert_eq!(reader.js("return sent.url")?, link("v=2&s=quarter")?);
     reader.check()
 }

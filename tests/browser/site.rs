@@ -121,7 +121,7 @@ fn a_finished_lesson_keeps_those_that_another_tab_has_finished() -> Outcome {
 
 #[test]
 fn the_search_in_the_playground_keeps_letters_typed_while_it_loads() -> Outcome {
-    let page = Page::open("v=1&s=quarter")?;
+    let page = Page::open("v=2&s=quarter")?;
     page.wait("the playground", "document.querySelector('.page')")?;
     page.keys("/shard")?;
     page.wait("the results", "document.querySelector('#search li')")?;
@@ -138,7 +138,7 @@ fn the_search_in_the_playground_keeps_letters_typed_while_it_loads() -> Outcome 
     page.keys("{Enter}")?;
     page.wait(
         "the example",
-        "location.hash === '#v=1&s=local-quorum' && !document.querySelector('dialog[open]')",
+        "location.hash === '#v=2&s=local-quorum' && !document.querySelector('dialog[open]')",
     )
 }
 
@@ -160,7 +160,7 @@ fn one_theme_is_for_all_pages() -> Outcome {
     page.wait("the lessons", "document.querySelector('.course')")?;
     assert_eq!(page.js(paper)?, light);
     // A theme set in a link applies to that link only.
-    page.go(&format!("{}play/#v=1&s=quarter&theme=dark", site()?.url()))?;
+    page.go(&format!("{}play/#v=2&s=quarter&theme=dark", site()?.url()))?;
     assert_eq!(page.js(paper)?, dark);
     page.go(&format!("{}learn/", site()?.url()))?;
     assert_eq!(page.js(paper)?, light);

@@ -7,14 +7,14 @@ use crate::reader::Reader;
 /// The slowest addresses for the racks view and the timeline, each paired with an example that opens instantly.
 pub(crate) const SLOW: [[&str; 2]; 3] = [
     [
-        "v=1&s=cassandra-racks",
-        "v=1&nodes=1000&racks=100&scheme=slots&parts=10000&rf=100&place=awareness&show=racks",
+        "v=2&s=cassandra-racks",
+        "v=2&nodes=1000&racks=100&scheme=slots&parts=10000&rf=100&place=awareness&show=racks",
     ],
     [
-        "v=1&s=cassandra-racks",
-        "v=1&s=cassandra-16&nodes=1000&racks=100&place=nts&vnodes=256&down=r1&show=racks",
+        "v=2&s=cassandra-racks",
+        "v=2&s=cassandra-16&nodes=1000&racks=100&place=nts&vnodes=256&down=r1&show=racks",
     ],
-    ["v=1&s=crash-modes", "v=1&nodes=64&repl=leader&clients=64&until=86400s&modes=3&ack=sync&show=time"],
+    ["v=2&s=crash-modes", "v=2&nodes=64&repl=leader&clients=64&until=86400s&modes=3&ack=sync&show=time"],
 ];
 
 /// A script that cancels every slow run as soon as the page shows its progress.

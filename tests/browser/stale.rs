@@ -12,9 +12,9 @@ use quorate_tests::webdriver::{Failure, Outcome, Page, Theme};
 
 use crate::reader::{Reader, edited};
 
-const DISK: &str = "v=1&show=stale&nodes=3&rf=3&w=1&r=1&wars=lnkd-disk";
+const DISK: &str = "v=2&show=stale&nodes=3&rf=3&w=1&r=1&wars=lnkd-disk";
 /// Enough trials to keep the page busy for a second or two.
-const MANY: &str = "v=1&show=stale&nodes=20&rf=20&w=1&r=1&wars=lnkd-disk&trials=1000000";
+const MANY: &str = "v=2&show=stale&nodes=20&rf=20&w=1&r=1&wars=lnkd-disk&trials=1000000";
 const IS_BY_WORKER: &str =
     "performance.getEntriesByType('resource').some(it => it.name.endsWith('/worker.js'))";
 
@@ -153,7 +153,7 @@ fn the_security_policy_blocks_foreign_scripts() -> Outcome {
 #[test]
 fn the_worker_still_runs_after_a_panic() -> Outcome {
     let reader = Reader::open(DISK)?;
-    reader.js(&format!("{}; location.hash = 'v=1&s=quarter'", crate::recovery::REFUSE_ONE_ELEMENT))?;
+    reader.js(&format!("{}; location.hash = 'v=2&s=quarter'", crate::recovery::REFUSE_ONE_ELEMENT))?;
     reader.wait("the note", "document.querySelector('.lost')")?;
     reader.rest()?;
     reader.follow_here(DISK)?;
@@ -195,7 +195,7 @@ fn the_stale_reads_page_fits_and_is_accessible() -> Outcome {
     }
     reader.prefers(Theme::Light, true)?;
     for show in [Show::RING, Show::STALE] {
-        reader.follow(&format!("v=1&s=ring&show={}", show.words()))?;
+        reader.follow(&format!("v=2&s=ring&show={}", show.words()))?;
         for width in [320, 900, 1024, 1280] {
             reader.width(width)?;
             reader.rest()?;

@@ -9,7 +9,7 @@ use crate::{
 };
 
 /// A leader is cut off, acknowledges a write, and crashes.
-const KAFKA: &str = "v=1&s=blank&sys=kafka.4-1&set=acks.1&nodes=5&model=5&timeout=30s\
+const KAFKA: &str = "v=2&s=blank&sys=kafka.4-1&set=acks.1&nodes=5&timeout=30s\
     &do=1s.put.x.17_4s.cut.leader.others_5s.put.x.18_6s.kill.leader_50s.get.x&until=60s&show=time&picture=story";
 const CUT: &str = "event-0-1";
 const ROWS: &str = "[...document.querySelectorAll('.told [role=listitem] > :first-child')].map(it => (it.ariaValueText ? `${it.ariaValueText}: ` : '') + it.ariaLabel)";
@@ -51,7 +51,7 @@ fn a_link_keeps_its_picture() -> Outcome {
         .wait("the diagram", "document.querySelector('svg.sequence') && !document.querySelector('.told')")?;
     reader.press("story")?;
     assert!(reader.address()?.contains("picture=story"));
-    reader.follow("v=1&s=crash-modes")?;
+    reader.follow("v=2&s=crash-modes")?;
     reader.wait_for("svg.sequence")?;
     reader.check()
 }
@@ -125,7 +125,7 @@ fn a_cure_is_told_with_its_effect() -> Outcome {
 
 #[test]
 fn the_chosen_one_of_two_setups_is_shared_and_can_be_kept() -> Outcome {
-    let reader = Reader::open("v=1&s=crash-modes&modes=2&picture=story")?;
+    let reader = Reader::open("v=2&s=crash-modes&modes=2&picture=story")?;
     reader.press_words(".pages", "0 lost")?;
     reader.press("share")?;
     reader.says(".copy-line:has([name=copy-mermaid])", "title: 'Setup 2'")?;

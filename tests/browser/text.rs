@@ -29,7 +29,7 @@ pub(crate) fn editing(address: &str) -> Outcome<Reader> {
 
 #[test]
 fn typing_changes_the_picture_and_an_error_keeps_the_last_one() -> Outcome {
-    let reader = editing("v=1&s=blank&model=3&repl=leader&show=time&until=3s")?;
+    let reader = editing("v=2&s=blank&repl=leader&show=time&until=3s")?;
     reader.keys("at 9 ms the leader crahses")?;
     reader.says(".remarks .error", "Use “at 9 ms the leader crashes”")?;
     editor_has(&reader, ".cm-lintRange-error")?;
@@ -49,7 +49,7 @@ fn typing_changes_the_picture_and_an_error_keeps_the_last_one() -> Outcome {
 
 #[test]
 fn a_change_on_the_page_changes_the_text_and_keeps_comments() -> Outcome {
-    let reader = editing("v=1&s=quarter")?;
+    let reader = editing("v=2&s=quarter")?;
     reader.keys("# mine")?;
     reader.focus_on("[name=tab-text]")?;
     reader.act("Add")?;
@@ -60,7 +60,7 @@ fn a_change_on_the_page_changes_the_text_and_keeps_comments() -> Outcome {
 
 #[test]
 fn tab_takes_a_completion_and_escape_closes_the_drawer() -> Outcome {
-    let reader = editing("v=1&s=quarter")?;
+    let reader = editing("v=2&s=quarter")?;
     reader.keys("tokens per")?;
     editor_has(&reader, ".cm-tooltip-autocomplete")?;
     // The editor ignores a key that comes right after the list has opened.
@@ -74,7 +74,7 @@ fn tab_takes_a_completion_and_escape_closes_the_drawer() -> Outcome {
 
 #[test]
 fn an_editor_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter")?;
+    let reader = Reader::open("v=2&s=quarter")?;
     block(&reader, &["editor.js"])?;
     reader.tab("text")?;
     reader.wait("the button", "document.querySelector('.text [name=load]')")?;

@@ -71,7 +71,7 @@ fn the_search_of_examples_replaces_the_pictures_and_survives_a_visit() -> Outcom
     assert_eq!(page.js("return document.querySelector('.tiles').checkVisibility()")?, false);
     page.check_access()?;
     page.keys("{Enter}")?;
-    page.wait("the playground", "location.hash === '#v=1&s=local-quorum'")?;
+    page.wait("the playground", "location.hash === '#v=2&s=local-quorum'")?;
     page.back()?;
     page.wait("the same results", first)?;
     page.go(&format!("{}examples/?q=consumer+groups", site()?.url()))?;

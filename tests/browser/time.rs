@@ -9,9 +9,9 @@ use quorate_tests::webdriver::{Failure, Outcome, Theme};
 use crate::reader::Reader;
 
 const MS: u64 = 1_000_000;
-const CRASH: &str = "v=1&s=crash-modes";
+const CRASH: &str = "v=2&s=crash-modes";
 /// A run that is not one of the examples, in the timing diagram.
-const PLAIN: &str = "v=1&nodes=3&repl=leader&show=time&ack=async&link=all.const.4ms&disk=all.3ms&beat=5ms&detect=timeout.8ms&until=80ms&do=2.put.x.1_13.put.x.2_35.kill.n1&picture=scale";
+const PLAIN: &str = "v=2&nodes=3&repl=leader&show=time&ack=async&link=all.const.4ms&disk=all.3ms&beat=5ms&detect=timeout.8ms&until=80ms&do=2.put.x.1_13.put.x.2_35.kill.n1&picture=scale";
 
 fn playback(state: &State) -> Playback {
     Playback::new(state.run()).expect("time is shown").expect("a simulation")
@@ -51,13 +51,13 @@ fn shows(reader: &Reader, state: &State) -> Outcome {
 
 #[test]
 fn time_examples_match_native_code() -> Outcome {
-    let reader = Reader::open("v=1")?;
+    let reader = Reader::open("v=2")?;
     for preset in bulk::sample(quorate_model::scenario::preset::all(), 6) {
-        let state = State::open(&format!("v=1&s={}", preset.id));
+        let state = State::open(&format!("v=2&s={}", preset.id));
         if state.scenario().show() != Show::TIME {
             continue;
         }
-        reader.follow_here(&format!("v=1&s={}", preset.id))?;
+        reader.follow_here(&format!("v=2&s={}", preset.id))?;
         shows(&reader, &state).map_err(|failure| Failure::new(format!("{}: {failure:?}", preset.id)))?;
         reader.check()?;
     }
@@ -221,7 +221,7 @@ fn an_example_plays_once_on_arrival_unless_its_link_names_a_time() -> Outcome {
 
 #[test]
 fn two_views_can_be_shown_side_by_side() -> Outcome {
-    let (reader, start) = open("v=1&s=quarter")?;
+    let (reader, start) = open("v=2&s=quarter")?;
     reader.reveal("input[name=side-by-side]")?.click()?;
     reader.wait("the racks", "document.querySelector('svg.ring') && document.querySelector('svg.racks')")?;
     let both = start.after(&Action::Show(Show::RING.with(Pane::Racks)));
@@ -235,7 +235,7 @@ fn two_views_can_be_shown_side_by_side() -> Outcome {
 
 #[test]
 fn a_long_run_is_folded_and_a_fold_opens() -> Outcome {
-    let reader = Reader::open("v=1&s=far-apart")?;
+    let reader = Reader::open("v=2&s=far-apart")?;
     reader.find(".sequence [data-part^=message]")?;
     reader.js("document.querySelector('[data-part=fold-0]').scrollIntoView()")?;
     reader.click_on("fold-0")?;
@@ -246,7 +246,7 @@ fn a_long_run_is_folded_and_a_fold_opens() -> Outcome {
 
 #[test]
 fn the_track_of_the_crash_is_red_where_the_write_is_lost() -> Outcome {
-    let reader = Reader::open("v=1&s=one-crash")?;
+    let reader = Reader::open("v=2&s=one-crash")?;
     reader.wait("the red track", "document.querySelector('.sequence .harmful').getAttribute('d')")?;
     let is_on_red = "const [red, line] = ['.harmful', '.crash-line'].map(it => document.querySelector(it).getBBox()); \
         return red.x <= line.x && line.x <= red.x + red.width";
@@ -264,7 +264,7 @@ fn the_track_of_the_crash_is_red_where_the_write_is_lost() -> Outcome {
 
 #[test]
 fn a_pile_opens_and_all_messages_add_the_monitor() -> Outcome {
-    let reader = Reader::open("v=1&s=crash-modes&modes=1&nodes=7&picture=scale")?;
+    let reader = Reader::open("v=2&s=crash-modes&modes=1&nodes=7&picture=scale")?;
     let rows = "return document.querySelectorAll('.sequence [data-part^=actor]').length";
     assert!(reader.js(rows)?.as_u64() < Some(6));
     reader.click_on("others-0")?;

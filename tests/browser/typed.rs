@@ -13,7 +13,7 @@ use crate::{
     text::{CONTENT, editing},
 };
 
-const START: &str = "v=1&s=quarter";
+const START: &str = "v=2&s=quarter";
 const GOOD: &str = "# lecture 4\nreplication: leader\nrun for: 100 ms\nat 2 ms Ann writes seat = 12A  # ask the class\n\
     # at 9 ms n2 crashes\nat 30 ms Ben reads seat\n";
 const BROKEN: &str = "at 40 ms n1 explodes\nat 50 ms Cy writes late = 7";
@@ -43,7 +43,7 @@ fn editor_has(reader: &Reader, text: &str) -> Outcome {
 
 /// The text that the editor starts with for an example.
 fn written_out(example: &str) -> String {
-    notation::to_text(&notation::written_out(&scenario::parse(&format!("v=1&s={example}")).scenario))
+    notation::to_text(&notation::written_out(&scenario::parse(&format!("v=2&s={example}")).scenario))
 }
 
 fn insert(reader: &Reader, text: &str) -> Outcome {
@@ -111,7 +111,7 @@ fn the_text_survives_another_page_and_back() -> Outcome {
 
 #[test]
 fn the_text_survives_back_and_forward() -> Outcome {
-    let reader = editing("v=1&s=twelve")?;
+    let reader = editing("v=2&s=twelve")?;
     reader.follow_here(START)?;
     for parts in TEXTS {
         let text = type_parts(&reader, parts)?;
@@ -184,7 +184,7 @@ fn the_last_keys_survive_although_the_page_has_not_read_them() -> Outcome {
         |reader| reader.tab("settings").and_then(|()| reader.tab("text")),
     ];
     for way in ways {
-        let reader = editing("v=1&s=twelve")?;
+        let reader = editing("v=2&s=twelve")?;
         reader.follow_here(START)?;
         editor_has(&reader, &written_out("quarter"))?;
         reader.js(&format!("{NO_PAUSE}; {CONTENT}.focus()"))?;

@@ -97,7 +97,7 @@ fn a_shared_link_shows_its_headline_without_webassembly() -> Outcome {
 #[test]
 fn shared_words_have_the_pages_own_estimate_and_a_challenges_goal() -> Outcome {
     for (address, selector, words) in [
-        ("v=1&s=pbs-disk&seed=5".to_owned(), "h1", "Right after a write"),
+        ("v=2&s=pbs-disk&seed=5".to_owned(), "h1", "Right after a write"),
         (crate::challenges::address("02-ok-and-gone"), ".goal", "Drag the crash"),
     ] {
         let reader = Reader::open(&address)?;

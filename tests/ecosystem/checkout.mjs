@@ -55,7 +55,7 @@ export async function serveFreshCheckout(t, [program, ...words], { ready, failed
 export async function tryPlayground(t, url) {
   const page = await browser(t);
   const button = (text) => `[...document.querySelectorAll("#app:not([aria-busy]) button")].find(it => ${text}.test(it.textContent))`;
-  await page.go(`${url}#v=1&s=ring`);
+  await page.go(`${url}#v=2&s=ring`);
   await page.press(button(/Add Node-E/));
   await page.wait(`/Node-E/.test(document.querySelector("h1").textContent)`);
   await page.press(button(/^Edit$/));

@@ -45,7 +45,7 @@ for (const engine of ["firefox", "webkit"]) {
       await page.go(`${site}examples/quarter/`);
       await page.wait(find("#app:not([aria-busy]) .handle"));
       await changes("location.hash", () => page.press(find("[data-part^=token]"), 40, 12));
-      assert.match(await page.js("location.href"), /play\/#v=1&s=quarter&/);
+      assert.match(await page.js("location.href"), /play\/#v=2&s=quarter&/);
       await page.press(find("[name=why]"));
       assert.equal(await page.wait(`getComputedStyle(${find("button.term")}).textDecorationStyle`), "dotted");
     });

@@ -78,7 +78,7 @@ function printed(script) {
 test("markdown-it: a figure gets its script, and other blocks stay code", () => {
   const html = printed(`import md from "markdown-it"; import quorate from "quorate/markdown-it";
     console.log(md().use(quorate, { script: "/embed.js" }).render(text));`);
-  assert.match(html, /^<blockquote>\s*<quorate-sim id="a" label="A &lt;b&gt;" scenario="v=1&amp;s=quarter" [^>]*><img [^>]*><\/quorate-sim><script [^>]*src="\/embed.js"><\/script>/);
+  assert.match(html, /^<blockquote>\s*<quorate-sim id="a" label="A &lt;b&gt;" scenario="v=2&amp;s=quarter" [^>]*><img [^>]*><\/quorate-sim><script [^>]*src="\/embed.js"><\/script>/);
   assert.match(html, /<code class="language-js">/);
 });
 

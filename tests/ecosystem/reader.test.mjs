@@ -38,7 +38,7 @@ test("lesson 1 opens in silence, and its stage, sliders, question and button can
 
 test("a story is read row by row, and its crash can be moved", async (t) => {
   const { open, pressUntil } = await orca(t);
-  await open(`${site}play/#v=1&s=crash-modes&modes=1&picture=story`, STARTED);
+  await open(`${site}play/#v=2&s=crash-modes&modes=1&picture=story`, STARTED);
   await pressUntil("1", /lost an acknowledged write/, 1);
   assert.match(await pressUntil("Tab", /crashes.*slider \d+\sms/, 12), /writes x=1.*writes x=2.*writes x=3/);
   await pressUntil("Down", /\d\sms/, 1);
@@ -47,7 +47,7 @@ test("a story is read row by row, and its crash can be moved", async (t) => {
 test("the stage names its nodes, says what a press has done, and tells its story on its slider", async (t) => {
   const { open, pressUntil } = await orca(t);
   // The story has made its point by then, so a crash matters only to the reader.
-  await open(`${site}play/#v=1&s=split-brain&modes=1&at=76ms`, "#app:not([aria-busy]) .on-stage");
+  await open(`${site}play/#v=2&s=split-brain&modes=1&at=76ms`, "#app:not([aria-busy]) .on-stage");
   await pressUntil("1", /heading level 1/, 1);
   await pressUntil("Tab", /Crash n1/, 12);
   await pressUntil("Return", /n1 crashes/, 1);
@@ -57,7 +57,7 @@ test("the stage names its nodes, says what a press has done, and tells its story
 
 test("the racks are a table", async (t) => {
   const { open, pressUntil } = await orca(t);
-  await open(`${site}play/#v=1&s=cassandra-racks&show=racks&place=walk&down=r2&down0=none`, STARTED);
+  await open(`${site}play/#v=2&s=cassandra-racks&show=racks&place=walk&down=r2&down0=none`, STARTED);
   await pressUntil("t", /the worst first/, 1);
   assert.match(await pressUntil("Down", /\(down\)/, 2), /Token range \d+.* in r2 .*offline/);
 });

@@ -47,7 +47,7 @@ export function tour(page, site) {
       await changes(`${find("section:has(.guess) figure")}.textContent`, () => page.press(find("section:has(.guess) .slider [type=range]"), 40));
     },
     async "no drag of a token opens its menu, but a press does"() {
-      await open("play/#v=1&s=quarter");
+      await open("play/#v=2&s=quarter");
       for (let drag = 0; drag < 8; drag += 1) {
         await changes("location.hash", () => page.press(find("[data-part=token-4-0]"), drag % 2 ? 34 : -30, 0));
         assert.equal(await page.js(find(".menu")), null, `drag ${drag + 1}`);
@@ -58,7 +58,7 @@ export function tour(page, site) {
     },
     "undo takes a drag back": () => changes("location.hash", () => page.press(find("header [name=undo]"))),
     async "the stage plays"() {
-      await open("play/#v=1&s=split-brain");
+      await open("play/#v=2&s=split-brain");
       await changes(`${find(".stage")}.innerHTML`, () => page.press(find("[name=play]")));
     },
     async "the editor runs a typed line"() {
@@ -69,7 +69,7 @@ export function tour(page, site) {
       await page.wait("/140.kill.n3/.test(location.hash)");
     },
     async "Share has a preview, and copies the link"() {
-      await open("play/#v=1&s=crash-modes");
+      await open("play/#v=2&s=crash-modes");
       await page.press(find("header [name=share]"));
       await page.wait(inside("quorate-sim", "svg"));
       await page.press(find("dialog[open] [name=copy]"));
@@ -99,7 +99,7 @@ export function tour(page, site) {
       await solve("[aria-label='A crashes']", to - x, 0);
     },
     async "a worker runs trials"() {
-      await open("play/#v=1&s=pbs-disk");
+      await open("play/#v=2&s=pbs-disk");
       await says("h1", /\d/);
     },
     async "a tool answers"() {

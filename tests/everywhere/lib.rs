@@ -108,7 +108,7 @@ fn merkle_trees_have_the_same_hash_everywhere() {
 fn every_hash_function_gives_the_same_ring_everywhere() {
     for function in HashFn::ALL {
         let address = format!(
-            "v=1&s=weights&hash={}&nodes=7&vnodes=40&pick=-C3-A9-E2-82-AC-F0-9F-98-80",
+            "v=2&s=weights&hash={}&nodes=7&vnodes=40&pick=-C3-A9-E2-82-AC-F0-9F-98-80",
             function.id()
         );
         let actual = digest(&run(&address));
@@ -119,18 +119,18 @@ fn every_hash_function_gives_the_same_ring_everywhere() {
 /// The expected result for each hash function. The test key has two-, three- and four-byte characters, and one of the seven nodes
 /// has double weight.
 const HASHES: &[(HashFn, u64)] = &[
-    (HashFn::Murmur3Cassandra, 0xd8b5_4301_5800_9b9e),
-    (HashFn::Murmur3X64, 0x5bb9_d2f0_945a_e813),
-    (HashFn::Murmur3X86, 0x2d4e_0fdb_8c44_aa53),
-    (HashFn::Murmur2, 0x7d75_c59a_a674_f581),
-    (HashFn::Crc16, 0xa64b_b00a_2e64_a1e3),
-    (HashFn::Crc32, 0x73e0_0250_32a7_da0a),
-    (HashFn::Md5, 0x3ad8_dc17_f5a3_b3f1),
-    (HashFn::Sha1, 0x2e03_a9ed_7d7f_ce82),
-    (HashFn::Xxh64, 0xb7c5_01dc_57dd_340e),
-    (HashFn::Fnv1a32, 0x7930_488e_61dd_33c8),
-    (HashFn::Fnv1a64, 0x95b3_d44d_d59d_3904),
-    (HashFn::JavaString, 0x6a8a_f0c6_c333_64ca),
+    (HashFn::Murmur3Cassandra, 0x8c9f_7faa_9e1a_ac27),
+    (HashFn::Murmur3X64, 0x5cff_b10e_98aa_d382),
+    (HashFn::Murmur3X86, 0x6050_55ed_17fc_a3ca),
+    (HashFn::Murmur2, 0xb389_7f4d_2231_a09e),
+    (HashFn::Crc16, 0x79fc_cfba_4010_8a0c),
+    (HashFn::Crc32, 0x5068_043b_c1c6_ec8b),
+    (HashFn::Md5, 0x25f5_cb10_0b30_baee),
+    (HashFn::Sha1, 0x4efc_5645_a267_e3d7),
+    (HashFn::Xxh64, 0x7b09_5f0c_c0e7_5905),
+    (HashFn::Fnv1a32, 0xd28e_d87a_feb2_8205),
+    (HashFn::Fnv1a64, 0x5131_c0e7_99dc_6b75),
+    (HashFn::JavaString, 0xea42_07c6_df87_9ae7),
 ];
 
 /// The cluster has two data centres with uneven racks. One rack and one node are off. Each run includes a comparison with random
@@ -138,7 +138,7 @@ const HASHES: &[(HashFn, u64)] = &[
 fn every_placement_gives_the_same_racks_everywhere() {
     for (word, placement) in PlacementKind::words() {
         let address = format!(
-            "v=1&s=two-dcs&nodes=d1.r1.n1_d1.r1.n2_d1.r2.n3_d2.r3.n4_d2.r3.n5_d2.r4.n6_d2.r4.n9&rf=2&seed=20261120\
+            "v=2&s=two-dcs&nodes=d1.r1.n1_d1.r1.n2_d1.r2.n3_d2.r3.n4_d2.r3.n5_d2.r4.n6_d2.r4.n9&rf=2&seed=20261120\
              &place={word}&down=r3-n2&down0=n2&compare=on&place2=random&scheme2=slots&rf2=3"
         );
         let run = run(&address);
@@ -167,21 +167,21 @@ fn every_placement_gives_the_same_racks_everywhere() {
 }
 
 const PLACEMENTS: &[(PlacementKind, u64)] = &[
-    (PlacementKind::Walk, 0x79f3_02bc_7030_6764),
-    (PlacementKind::Nts, 0xd7d6_16ea_9656_2fb3),
-    (PlacementKind::Nts2, 0xd651_9e84_7693_9336),
-    (PlacementKind::Kafka, 0x8acf_788f_354d_0469),
-    (PlacementKind::Kraft, 0x9a32_d4b3_3391_870b),
-    (PlacementKind::Redis, 0x930b_0057_656b_04f3),
-    (PlacementKind::Hdfs, 0x4c15_ed10_5e61_c55f),
-    (PlacementKind::Awareness, 0x3b86_867c_4090_b745),
-    (PlacementKind::Copysets, 0xa22a_9408_92a6_fba3),
-    (PlacementKind::Random, 0xb335_4587_4044_5015),
-    (PlacementKind::Spread, 0xcef9_96a7_9f35_e7ae),
+    (PlacementKind::Walk, 0x9827_57bb_fd51_4101),
+    (PlacementKind::Nts, 0xaaf1_4a8f_ad51_8753),
+    (PlacementKind::Nts2, 0x0a1d_f2e9_3d54_7768),
+    (PlacementKind::Kafka, 0x5020_2538_dba0_d433),
+    (PlacementKind::Kraft, 0x7ced_6060_28ce_36c1),
+    (PlacementKind::Redis, 0xd31a_57d9_7a1a_826c),
+    (PlacementKind::Hdfs, 0xa5a1_ffc7_0b5d_498c),
+    (PlacementKind::Awareness, 0x0d2a_248b_4444_0766),
+    (PlacementKind::Copysets, 0x8fcd_35b0_2083_bda1),
+    (PlacementKind::Random, 0xc859_90bc_e6c2_8c3c),
+    (PlacementKind::Spread, 0xfd4a_5e38_f57f_de2f),
 ];
 
 fn generated_keys_of_a_seed_are_counted_the_same_everywhere() {
-    let run = run("v=1&s=cassandra-16&keys=2000&kseed=20261120&kpre=-C3-BCser-3A");
+    let run = run("v=2&s=cassandra-16&keys=2000&kseed=20261120&kpre=-C3-BCser-3A");
     let Keys::Generated(keys) = run.scenario().keys() else { panic!("generated keys") };
     let (mut cloud, mut key) = (KeyCloud::default(), Vec::new());
     for from in (0..keys.count).step_by(700) {
@@ -216,14 +216,14 @@ fn digest_over_time(address: &str) -> u64 {
 /// duplicated and lost messages, clock skew, nondeterministic statements, handovers and snapshots.
 fn leader_follower_runs_are_the_same_everywhere() {
     // Compare all digests at once, because a protocol change affects every one of them.
-    let actual = TIMES.map(|(address, _)| digest_over_time(&format!("v=1&repl=leader&show=time&{address}")));
+    let actual = TIMES.map(|(address, _)| digest_over_time(&format!("v=2&repl=leader&show=time&{address}")));
     assert_eq!(actual, TIMES.map(|(_, pinned)| pinned), "{actual:#018x?}");
 }
 
 fn runs_of_all_examples_are_the_same_everywhere() {
     let with_time = preset::all().filter(|preset| preset.scenario().shows_time());
     let actual: BTreeMap<&str, u64> =
-        with_time.map(|preset| (preset.id, digest_over_time(&format!("v=1&s={}", preset.id)))).collect();
+        with_time.map(|preset| (preset.id, digest_over_time(&format!("v=2&s={}", preset.id)))).collect();
     assert_eq!(actual, EXAMPLES_OVER_TIME.iter().copied().collect(), "{actual:#018x?}");
 }
 
@@ -231,7 +231,7 @@ fn runs_of_all_examples_are_the_same_everywhere() {
 /// covers hints, purged tombstones, sloppy quorums, data centres, hash slots, clock skew and all kinds of failures.
 fn leaderless_runs_are_the_same_everywhere() {
     let actual =
-        LEADERLESS.map(|(address, _)| digest_over_time(&format!("v=1&repl=leaderless&show=time&{address}")));
+        LEADERLESS.map(|(address, _)| digest_over_time(&format!("v=2&repl=leaderless&show=time&{address}")));
     assert_eq!(actual, LEADERLESS.map(|(_, pinned)| pinned), "{actual:#018x?}");
 }
 
@@ -241,11 +241,11 @@ fn runs_with_several_leaders_are_the_same_everywhere() {
         likes-twice unique-name same-id home-region ask-first";
     let addresses = EXAMPLES
         .split(' ')
-        .flat_map(|id| ["", "&link=all.exp.5ms&wan=link&loss=5pct"].map(|rest| format!("v=1&s={id}{rest}")));
+        .flat_map(|id| ["", "&link=all.exp.5ms&wan=link&loss=5pct"].map(|rest| format!("v=2&s={id}{rest}")));
     let digests: Vec<u64> = addresses
         .map(|address| digest(&Simulation::checked(&parse(&address).scenario, 0, None).expect("a run")))
         .collect();
-    assert_eq!(digest(&digests), 0xe48f_6546_1897_ef64, "{:#018x}", digest(&digests));
+    assert_eq!(digest(&digests), 0x7b0d_915e_65bb_bd87, "{:#018x}", digest(&digests));
 }
 
 /// These models use floating-point arithmetic, but their results must still be bit-identical.
@@ -280,14 +280,14 @@ fn plots_are_the_same_everywhere() {
 
 fn paxos_zab_and_replicated_load_are_the_same_everywhere() {
     let digests = Vec::from(SINCE_1_1.map(|id| {
-        let scenario = parse(&format!("v=1&s={id}")).scenario;
+        let scenario = parse(&format!("v=2&s={id}")).scenario;
         if scenario.shows(Pane::Load) {
             digest(&LoadRun::new(&scenario, &scenario.experiment().cases()[0]))
         } else {
             digest(&ConsensusRun::new(&scenario, None).expect("an example runs").trace)
         }
     }));
-    assert_eq!(digest(&digests), 0xd9b7_2673_81a7_2043, "{:#018x}", digest(&digests));
+    assert_eq!(digest(&digests), 0xa570_abe8_0c35_3acf, "{:#018x}", digest(&digests));
 }
 
 fn hot_spots_and_ranges_are_the_same_everywhere() {
@@ -312,14 +312,14 @@ fn elections_are_the_same_everywhere() {
 }
 
 fn moves_are_the_same_everywhere() {
-    let of = |example| MoveRun::new(&resharding::Setup::new(&parse(&format!("v=1&s={example}")).scenario));
+    let of = |example| MoveRun::new(&resharding::Setup::new(&parse(&format!("v=2&s={example}")).scenario));
     let runs =
         Vec::from(["missed-delete&copier=2100s", "redis-slots", "kafka-throttle&move=50", "discord"].map(of));
     assert_eq!(digest(&runs), 0xc49e_4c57_8479_aed2, "{:#018x}", digest(&runs));
 }
 
 fn many_groups_are_the_same_everywhere() {
-    let scenario = parse("v=1&s=many-elections&groups=100&idle=3s").scenario;
+    let scenario = parse("v=2&s=many-elections&groups=100&idle=3s").scenario;
     let run = GroupRun::new(&Setup::new(&scenario));
     assert_eq!(digest(&run), 0xca80_09f7_c72b_3c18, "{:#018x}", digest(&run));
 }
@@ -348,21 +348,21 @@ const LEADERLESS: [(&str, u64); 4] = [
     (
         "s=quarter&nodes=5&w=2&r=2&link=all.exp.2ms&clients=3&load=zipf.99&keys=20&think=5ms&timeout=200ms&until=1s\
          &do=200.kill.n1_300.del.user-3A1_500.up.n1_600.crash.n2_800.up.n2",
-        0xd7d3_94f8_837d_5353,
+        0x8b7e_1c13_7f0c_d790,
     ),
     (
         "s=quarter&nodes=6&rf=3&wl=quorum&rl=quorum&ask=digest&coord=any&conflict=siblings&conflict2=vectors\
          &conflict3=merge&repair=block-hint-merkle&sloppy=on&hint=500ms.20.50ms&grace=300ms&sweep=100ms&fsync=off\
          &link=all.lognormal.2ms.60pct_n1.n2.pareto.1ms.250&loss=1pct&clients=4&load=uniform&keys=6&think=5ms\
          &timeout=100ms&until=1s&do=200.split.n1-n2-c1.n3-n4-n5-n6-c2_500.heal_600.dup.n1.n2.20pct_700.pause.n3.100ms",
-        0x9b19_4193_fd27_cc40,
+        0x4a06_6456_0c9c_4b07,
     ),
     (
         "s=two-dcs&nodes=d1.r1.n1_d1.r2.n2_d1.r3.n3_d2.r4.n4_d2.r5.n5_d2.r6.n6&place=nts&rf=3&vnodes=4&level=local-quorum.d2\
          &wl=local-quorum&rl=one&wl2=each-quorum&wl3=any&coord2=client&repair=read&wait=20ms&clients=2&load=sequential\
          &link=all.uniform.1ms.9ms&disk=all.2ms_n3.40ms&keys=8&think=4ms&timeout=150ms&until=1s\
          &do=100.skew.n3.40ms_300.kill.d1_500.put.x.1.quorum.c2.n4_700.up.d1_800.get.x.all.c1.n1",
-        0xf0ae_e037_dd44_8d18,
+        0xe609_dead_b35c_de93,
     ),
     (
         "s=quarter&nodes=5&scheme=slots&parts=12&rf=4&w=3&r=2&repair=none&hint=0&load=uniform&keys=30&clients=3&until=1s\
@@ -374,54 +374,54 @@ const LEADERLESS: [(&str, u64); 4] = [
 
 /// The expected digest of each example that runs a simulation. The order doesn't matter.
 const EXAMPLES_OVER_TIME: &[(&str, u64)] = &[
-    ("single-node", 0x63b8_2937_7fa4_d819),
-    ("leader-follower", 0x610f_5b18_545a_9c21),
-    ("sync-async", 0xdd78_9cd9_96e4_7df5),
-    ("one-crash", 0x0989_834c_6de1_f1e6),
-    ("crash-modes", 0x18a5_2af7_2892_2546),
-    ("slow-follower", 0xd007_1c0c_9e88_7e26),
-    ("slowest-of-three", 0x48a3_78b1_ce0c_21be),
-    ("cross-region", 0x6eeb_8d6c_9c11_abcd),
-    ("whose-write", 0x56b3_bed5_28f5_3de9),
-    ("statement-log", 0x59d2_bfb3_8ac3_c253),
-    ("lag-alert", 0x8173_a132_b070_c9ab),
-    ("split-brain", 0xd561_e5e3_37d8_7b0e),
-    ("false-detection", 0x33a5_e057_8313_9f01),
-    ("phi-accrual", 0x7a15_443a_9c3e_ab54),
-    ("booking", 0xf552_bec5_7d7e_4321),
-    ("both-die", 0x626e_8777_4921_7d7d),
-    ("slow-failover", 0xd4ca_92a5_915c_5779),
-    ("planned-transfer", 0x8a65_6c8a_3562_5c19),
-    ("lease-too-long", 0xbb55_d60b_5d03_da7d),
+    ("single-node", 0xfd20_9932_bef9_7de1),
+    ("leader-follower", 0xb78b_a814_6b43_f861),
+    ("sync-async", 0xe830_d662_632a_b40d),
+    ("one-crash", 0x2d45_2eeb_554f_4dfe),
+    ("crash-modes", 0x707d_f348_94ea_12c6),
+    ("slow-follower", 0x379c_0b04_4475_5496),
+    ("slowest-of-three", 0x67f1_dd2c_1162_21f2),
+    ("cross-region", 0xc82a_0135_5ab6_c20d),
+    ("whose-write", 0xd8e0_779d_745c_ff79),
+    ("statement-log", 0x9971_5eda_d547_d053),
+    ("lag-alert", 0x4111_aa00_4ac7_7162),
+    ("split-brain", 0x7cae_b4af_c246_617e),
+    ("false-detection", 0x46a1_8c42_da31_2d81),
+    ("phi-accrual", 0x967e_c5f9_a338_83dc),
+    ("booking", 0x4f3e_29d2_a898_41a1),
+    ("both-die", 0x5bbc_250f_530e_599d),
+    ("slow-failover", 0x584a_ba52_df59_3349),
+    ("planned-transfer", 0x410b_d50b_46aa_a979),
+    ("lease-too-long", 0x2215_cc1e_cd33_0935),
     ("read-first", 0xb07e_3254_e516_23cd),
-    ("sentinel-majority", 0x4998_af25_0730_3ed5),
+    ("sentinel-majority", 0x5e15_2a94_0a4c_32fd),
     ("version-vectors", 0x0997_7bba_78dd_a921),
-    ("stonith", 0xa3c2_ecd3_47a2_32c1),
-    ("reused-ids", 0x5a97_4071_1e17_ba39),
-    ("read-your-writes", 0xd7ad_d671_2e60_635f),
-    ("monotonic-reads", 0x1dd3_c3aa_d1a4_56af),
-    ("consistent-prefix", 0x896b_7826_d2e7_be5d),
-    ("one-partition", 0xc004_8c90_78ee_d781),
+    ("stonith", 0xbc98_49ba_f472_e281),
+    ("reused-ids", 0xfd04_f3f7_ddff_8df1),
+    ("read-your-writes", 0x1067_7e0c_c4a4_950a),
+    ("monotonic-reads", 0x08f8_f33c_854e_85f3),
+    ("consistent-prefix", 0xe81b_cc30_565f_e1ad),
+    ("one-partition", 0x6e67_2293_3e23_b079),
     ("stale-run", 0xb707_c41b_cbde_3263),
-    ("quorum-repair", 0x31bd_28c5_a705_8619),
-    ("guide-001", 0xf28c_d08d_21c9_1a56),
+    ("quorum-repair", 0x5745_6ff0_dad0_0bb1),
+    ("guide-001", 0x6d5b_66c3_e020_857e),
     ("guide-004", 0x5913_19ee_f2cd_660e),
     ("read-flips", 0x3393_daa0_fe93_375d),
-    ("failed-write", 0x598f_22cd_91d9_8f61),
-    ("sloppy", 0xc608_2707_4dc8_17a5),
-    ("any", 0xf350_b2a4_8d7c_631d),
+    ("failed-write", 0x20c1_515b_56dc_30a1),
+    ("sloppy", 0xfa74_aada_e4af_bd4d),
+    ("any", 0x1658_664f_4b81_7fcd),
     ("far-apart", 0x2b9a_c54f_5477_f18c),
     ("dc-lost", 0xd577_d980_a6cf_a9dc),
-    ("cart", 0x9b45_a8f1_46e4_8311),
+    ("cart", 0x03e8_1d56_8811_46b9),
     ("lww-skew", 0x9aa4_ef29_1ab9_3dd5),
     ("lww-tie", 0x5ff1_f405_74c0_a839),
     ("siblings-vectors", 0x29b1_4426_66d4_3d6e),
-    ("hints", 0xb576_338c_8b0c_fb41),
-    ("hint-window", 0x6f45_f622_a33f_283d),
-    ("merkle", 0xc34a_63de_2e8c_4a31),
-    ("tombstone", 0x88c5_1340_3ba6_2505),
-    ("join", 0xf10a_aad3_5b41_3b61),
-    ("drain", 0xfb5d_7d27_efee_4a01),
+    ("hints", 0x2107_5c83_4602_33a9),
+    ("hint-window", 0x0b55_7f9f_6259_ce6d),
+    ("merkle", 0xa87e_9dad_fb64_73b1),
+    ("tombstone", 0xc806_c437_1e0f_0705),
+    ("join", 0xa104_507b_7c42_d331),
+    ("drain", 0x3dd7_48de_8a4f_ce61),
     ("replace-dead", 0x6071_b56f_6595_a5e9),
 ];
 
@@ -429,26 +429,26 @@ const TIMES: [(&str, u64); 4] = [
     (
         "s=quarter&nodes=3&ack=semi.1&link=all.exp.2ms&clients=3&load=zipf.99&keys=50&detect=phi.8&timeout=200ms\
          &retry=3.50ms&think=5ms&until=2s&do=500.crash.n1_1200.up.n1",
-        0x5a48_5e05_c905_6f4a,
+        0x10cd_1bbf_6305_ad8e,
     ),
     (
         "s=quarter&nodes=5&ack=quorum&link=all.lognormal.2ms.60pct_n1.n2.pareto.1ms.250&loss=1pct&log=statement\
          &fence=lease.400ms&elect=safe&detect=timeout.300ms&clients=2&load=uniform&keys=20&think=5ms&reads=bounded.50ms\
          &retry=5.20ms&until=2s&do=100.put.x.NOW-28-29_200.put.y.RAND-28-29_300.skew.n3.40ms_400.split.n1-n2.n3-n4-n5_900.heal\
          _1000.dup.n1.n2.20pct_1100.incr.c_1200.cas.c.1.5_1300.pause.n1.400ms_1600.insert.a",
-        0xb396_bc8e_bca0_84e4,
+        0x2691_ab95_825a_525f,
     ),
     (
         "s=quarter&nodes=4&ack=async&ship=20ms&link=all.uniform.1ms.9ms&disk=all.2ms_n3.40ms&log=wal&fence=none\
          &elect=first&detect=timeout.200ms&keep=5&clients=3&load=sequential&keys=30&reads=sticky&think=3ms&until=2s\
          &do=300.kill.n4_600.cut.n1.n2-n3-w1_900.up.n4_1100.heal_1300.transfer.p1.n2_1500.upgrade.n3",
-        0xaae3_e531_05a0_2e63,
+        0x8981_9def_87b6_e98b,
     ),
     (
         "s=kafka-racks&ack=sync&link=all.mix.90pct.const.1ms.10pct.exp.20ms&fence=stonith&detect=timeout.300ms&clients=4\
          &load=uniform&keys=12&reads=position&think=4ms&retry=4.30ms&until=2s&do=400.kill.r1_800.slow.n2.5ms_1200.up.r1\
          _1400.lose.n1.n2.3_1500.delay.c1.n1.30ms.1",
-        0x381f_029d_d1ed_7bc6,
+        0x15cb_3516_3bfe_66af,
     ),
 ];
 

@@ -53,8 +53,8 @@ fn hostile_addresses_are_parsed_safely_and_become_canonical() {
 
 #[test]
 fn the_senders_headline_changes_nothing() {
-    let plain = parse("v=1&s=crash-modes&nodes=5");
-    for link in ["#v=1&s=crash-modes&nodes=5&sent=All-20is-20well", "#v=1&s=crash-modes&sent=<b>&nodes=5"] {
+    let plain = parse("v=2&s=crash-modes&nodes=5");
+    for link in ["#v=2&s=crash-modes&nodes=5&sent=All-20is-20well", "#v=2&s=crash-modes&sent=<b>&nodes=5"] {
         assert_eq!(read(link), plain);
     }
 }
@@ -69,76 +69,76 @@ fn long_hostile_addresses_are_parsed_or_rejected_quickly() {
         "a".repeat(100_000),
         "&".repeat(60_000),
         "=".repeat(60_000),
-        format!("v=1&s={}", "a".repeat(60_000)),
-        format!("v=1&{}", "b".repeat(60_000)),
-        format!("v=1&{}", many("nodes=3", 8_000, "&")),
-        format!("v=1&{}", (0..9_000).map(|i| format!("x{i}=1")).collect::<Vec<_>>().join("&")),
-        format!("v=1&nodes={}", numbered(10_000, |i| format!("n{i}"))),
-        format!("v=1&nodes={}", many("n1", 20_000, "_")),
-        format!("v=1&nodes=1000&names={}", numbered(1_000, |i| format!("n{i}.-F0-9F-98-80-F0-9F-98-80"))),
-        format!("v=1&nodes=1000&weights={}", numbered(1_000, |i| format!("n{i}.10000"))),
-        format!("v=1&vnodes=1&tokens=n1.{}", many("7", 30_000, ".")),
-        format!("v=1&tokens={}", numbered(4_000, |i| format!("n{i}.{i}deg"))),
-        format!("v=1&nodes=1000&down={}", (1..=1_000).map(|i| format!("n{i}")).collect::<Vec<_>>().join("-")),
-        format!("v=1&pick={}", "-41".repeat(20_000)),
-        format!("v=1&keys={}", "9".repeat(60_000)),
-        format!("v=1&do={}", numbered(2_000, |i| format!("{i}.kill.n1_{i}.up.n1"))),
-        format!("v=1&do={}", numbered(2_001, |i| format!("{i}.heal"))),
+        format!("v=2&s={}", "a".repeat(60_000)),
+        format!("v=2&{}", "b".repeat(60_000)),
+        format!("v=2&{}", many("nodes=3", 8_000, "&")),
+        format!("v=2&{}", (0..9_000).map(|i| format!("x{i}=1")).collect::<Vec<_>>().join("&")),
+        format!("v=2&nodes={}", numbered(10_000, |i| format!("n{i}"))),
+        format!("v=2&nodes={}", many("n1", 20_000, "_")),
+        format!("v=2&nodes=1000&names={}", numbered(1_000, |i| format!("n{i}.-F0-9F-98-80-F0-9F-98-80"))),
+        format!("v=2&nodes=1000&weights={}", numbered(1_000, |i| format!("n{i}.10000"))),
+        format!("v=2&vnodes=1&tokens=n1.{}", many("7", 30_000, ".")),
+        format!("v=2&tokens={}", numbered(4_000, |i| format!("n{i}.{i}deg"))),
+        format!("v=2&nodes=1000&down={}", (1..=1_000).map(|i| format!("n{i}")).collect::<Vec<_>>().join("-")),
+        format!("v=2&pick={}", "-41".repeat(20_000)),
+        format!("v=2&keys={}", "9".repeat(60_000)),
+        format!("v=2&do={}", numbered(2_000, |i| format!("{i}.kill.n1_{i}.up.n1"))),
+        format!("v=2&do={}", numbered(2_001, |i| format!("{i}.heal"))),
         format!(
-            "v=1&do={}",
+            "v=2&do={}",
             (1..=2_000).rev().map(|i| format!("{i}us.put.x.{i}")).collect::<Vec<_>>().join("_")
         ),
-        format!("v=1&do={}", many("0.x", 15_000, "_")),
-        format!("v=1&do=0.split.{}", (1..=9_000).map(|i| format!("n{i}")).collect::<Vec<_>>().join(".")),
-        format!("v=1&do=0.cut.n0.{}", (1..=9_000).map(|i| format!("n{i}")).collect::<Vec<_>>().join("-")),
-        format!("v=1&do=0.put.{}", "-41".repeat(20_000)),
-        format!("v=1&nodes=1000&link={}", numbered(3_500, |i| format!("n1.n{}.exp.1", 2 + i % 999))),
+        format!("v=2&do={}", many("0.x", 15_000, "_")),
+        format!("v=2&do=0.split.{}", (1..=9_000).map(|i| format!("n{i}")).collect::<Vec<_>>().join(".")),
+        format!("v=2&do=0.cut.n0.{}", (1..=9_000).map(|i| format!("n{i}")).collect::<Vec<_>>().join("-")),
+        format!("v=2&do=0.put.{}", "-41".repeat(20_000)),
+        format!("v=2&nodes=1000&link={}", numbered(3_500, |i| format!("n1.n{}.exp.1", 2 + i % 999))),
         format!(
-            "v=1&nodes=1000&link={}",
+            "v=2&nodes=1000&link={}",
             numbered(3_500, |i| format!("n{}.n{}.exp.1", 1 + i % 40, 41 + i / 40))
         ),
-        format!("v=1&link=all.mix{}", ".1pct.const.1".repeat(4_000)),
-        format!("v=1&link={}", many("all.exp.2ms", 5_000, "_")),
-        format!("v=1&nodes=1000&skew={}", numbered(1_000, |i| format!("n{i}.-{i}"))),
-        format!("v=1&nodes=1000&disk={}", numbered(1_000, |i| format!("n{i}.{i}"))),
-        format!("v=1&at={}", "9".repeat(60_000)),
-        format!("v=1&ack={}", many("sync", 12_000, ".")),
-        format!("v=1&repair={}", many("hint", 12_000, "-")),
-        format!("v=1&repair={}", "a".repeat(60_000)),
-        format!("v=1&hint={}", many("3h", 20_000, ".")),
-        format!("v=1&grace={}d", "9".repeat(60_000)),
-        format!("v=1&show={}", many("stale", 10_000, "_")),
-        format!("v=1&w={}&r={}", "9".repeat(30_000), "0".repeat(30_000)),
-        format!("v=1&z={}", "A".repeat(60_000)),
-        format!("v=1&nodes={}", numbered(8_000, |i| format!("g{i}.d{i}.r{i}.n{i}"))),
+        format!("v=2&link=all.mix{}", ".1pct.const.1".repeat(4_000)),
+        format!("v=2&link={}", many("all.exp.2ms", 5_000, "_")),
+        format!("v=2&nodes=1000&skew={}", numbered(1_000, |i| format!("n{i}.-{i}"))),
+        format!("v=2&nodes=1000&disk={}", numbered(1_000, |i| format!("n{i}.{i}"))),
+        format!("v=2&at={}", "9".repeat(60_000)),
+        format!("v=2&ack={}", many("sync", 12_000, ".")),
+        format!("v=2&repair={}", many("hint", 12_000, "-")),
+        format!("v=2&repair={}", "a".repeat(60_000)),
+        format!("v=2&hint={}", many("3h", 20_000, ".")),
+        format!("v=2&grace={}d", "9".repeat(60_000)),
+        format!("v=2&show={}", many("stale", 10_000, "_")),
+        format!("v=2&w={}&r={}", "9".repeat(30_000), "0".repeat(30_000)),
+        format!("v=2&z={}", "A".repeat(60_000)),
+        format!("v=2&nodes={}", numbered(8_000, |i| format!("g{i}.d{i}.r{i}.n{i}"))),
         format!(
-            "v=1&nodes=1000&racks=100&dcs=100&areas=100&names={}",
+            "v=2&nodes=1000&racks=100&dcs=100&areas=100&names={}",
             numbered(9_000, |i| format!("r{i}.a"))
         ),
-        format!("v=1&assign=p1.{}", many("n1", 15_000, ".")),
-        format!("v=1&assign={}", numbered(9_000, |i| format!("p{i}"))),
+        format!("v=2&assign=p1.{}", many("n1", 15_000, ".")),
+        format!("v=2&assign={}", numbered(9_000, |i| format!("p{i}"))),
         format!(
-            "v=1&assign={}",
+            "v=2&assign={}",
             (1..=5_000).rev().map(|i| format!("p{i}.n1.n2.n3")).collect::<Vec<_>>().join("_")
         ),
-        format!("v=1&assign={}", many("p1.n1", 10_000, "_")),
-        format!("v=1&assign=p1.n1.n2{}", ".n3".repeat(100_000)),
+        format!("v=2&assign={}", many("p1.n1", 10_000, "_")),
+        format!("v=2&assign=p1.n1.n2{}", ".n3".repeat(100_000)),
         format!(
-            "v=1&nodes=1000&assign=p1.{}",
+            "v=2&nodes=1000&assign=p1.{}",
             (1..=1_000).map(|i| format!("n{i}")).collect::<Vec<_>>().join(".")
         ),
-        format!("v=1&scheme=range&splits={}", numbered(9_000, |i| format!("k{i}"))),
-        format!("v=1&scheme=range&splits={}", many("k", 30_000, "_")),
-        format!("v=1&splits={}", "a".repeat(60_000)),
-        format!("v=1&nodes=1000&dcs=100&areas=10&place=nts&rf={}", numbered(1_000, |i| format!("d{i}.1000"))),
-        format!("v=1&rf={}", many("d1.1", 12_000, "_")),
-        format!("v=1&down={}", many("r1", 20_000, "-")),
+        format!("v=2&scheme=range&splits={}", numbered(9_000, |i| format!("k{i}"))),
+        format!("v=2&scheme=range&splits={}", many("k", 30_000, "_")),
+        format!("v=2&splits={}", "a".repeat(60_000)),
+        format!("v=2&nodes=1000&dcs=100&areas=10&place=nts&rf={}", numbered(1_000, |i| format!("d{i}.1000"))),
+        format!("v=2&rf={}", many("d1.1", 12_000, "_")),
+        format!("v=2&down={}", many("r1", 20_000, "-")),
         format!(
-            "v=1&nodes=1000&racks=100&down={}",
+            "v=2&nodes=1000&racks=100&down={}",
             (1..=100).map(|i| format!("r{i}")).collect::<Vec<_>>().join("-")
         ),
-        format!("v=1&level=local-quorum.{}", "d1.".repeat(20_000)),
-        format!("v=1&s=shard-grid&z={}", "_".repeat(60_000)),
+        format!("v=2&level=local-quorum.{}", "d1.".repeat(20_000)),
+        format!("v=2&s=shard-grid&z={}", "_".repeat(60_000)),
     ];
     for address in long {
         read(&address);
@@ -157,9 +157,9 @@ fn examples_and_old_links_keep_their_meaning() {
         }
     }
     for preset in preset::all() {
-        let link = format!("v=1&s={}", preset.id);
-        if !links.contains(&link) {
-            links.push(link);
+        let example = format!("&s={}", preset.id);
+        if !links.iter().any(|link| link.ends_with(&example)) {
+            links.push(format!("v=2{example}"));
         }
     }
     for line in text.lines().take_while(|line| !line.starts_with("> ")) {
@@ -256,7 +256,7 @@ const WRONG: &[(&str, &str, Option<&str>)] = &[
 #[test]
 fn invalid_rack_settings_get_an_error_and_a_suggestion() {
     for (field, code, hint) in WRONG {
-        let parsed = read(&format!("v=1&s=cassandra-racks&{field}"));
+        let parsed = read(&format!("v=2&s=cassandra-racks&{field}"));
         let [problem] = parsed.problems.as_slice() else { panic!("{field}: {:?}", parsed.problems) };
         let key = field.split('=').next().unwrap();
         assert_eq!(
@@ -301,7 +301,7 @@ fn keys() -> impl Iterator<Item = String> {
 fn html_unescaping_does_not_change_links() {
     for key in keys() {
         let unknown = |code: Code| matches!(code, Code::UnknownField);
-        let parsed = parse(&format!("v=1&{key}=1"));
+        let parsed = parse(&format!("v=2&{key}=1"));
         assert!(!parsed.problems.iter().any(|problem| unknown(problem.code)), "{key} is no key any more");
         let mangled = LEGACY_ENTITIES.iter().find(|entity| key.starts_with(**entity));
         assert_eq!(mangled, None, "&{key}= would be read as an entity");

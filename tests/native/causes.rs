@@ -8,7 +8,7 @@ use quorate_figures::{
 use quorate_model::{results::Run, util::at_once};
 
 fn explained(rest: &str) -> Explanation {
-    let scenario = crate::scenario_at(&format!("v=1&s={rest}"));
+    let scenario = crate::scenario_at(&format!("v=2&s={rest}"));
     let view = catalog::shown_views(&scenario).next().expect("a view");
     at_once(async |pace| explain::explain(view, &scenario, pace).await)
 }

@@ -141,7 +141,7 @@ fn an_option_that_is_the_default_comes_back_as_text() {
 /// Links store the terms, and the way back to the start.
 #[test]
 fn the_fields_of_a_link_keep_their_meaning() {
-    let link = "v=1&s=blank-leader&ack=sync&do=20.put.x.1&until=400ms&start=ack-3D&challenge=goal.Try_\
+    let link = "v=2&s=blank-leader&ack=sync&do=20.put.x.1&until=400ms&start=ack-3D&challenge=goal.Try_\
         choice.wait.2.no..all.ack-3Dsync_price.write-time.9000000_drill.crash.do-3D20-2Eput-2Ex-2E1-5F90-2Ekill-2En2_any.1.node_\
         attack.acknowledged-kept.5000000.1.0.60000000.0.crash.split_clue.Look_moral.So";
     let (answer, texts) = (parse(link).scenario, |it: &Challenge| {
@@ -162,7 +162,7 @@ fn the_fields_of_a_link_keep_their_meaning() {
          available, whichever node fails. After one crash or network split, no acknowledged write is lost."
     );
     let breaking =
-        parse("v=1&s=blank&challenge=goal.Try_faults.2.0.9.5.pause_stop.3_token.4_copies").scenario;
+        parse("v=2&s=blank&challenge=goal.Try_faults.2.0.9.5.pause_stop.3_token.4_copies").scenario;
     assert_eq!(Challenge::of(&breaking).map(|it| it.terms.field()), Some(breaking.setting("challenge")));
     for (cut, _) in link.match_indices(['.', '_']).filter(|(at, _)| *at > 80) {
         let damaged = parse(&format!("{}.x-", &link[..cut])).scenario;

@@ -11,7 +11,7 @@ use quorate_model::{
 /// Runs the `two-leaders` example. Returns each leader's final value and which leaders stopped replicating, such as
 /// `Foo,Bar,both`.
 fn outcome(params: &str) -> String {
-    let scenario = crate::scenario_at(&format!("v=1&s=two-leaders&{params}"));
+    let scenario = crate::scenario_at(&format!("v=2&s=two-leaders&{params}"));
     let trace = Simulation::checked(&scenario, 0, None).expect("a run");
     let merges = Merges::new(&trace);
     let [(a, has_a_stopped), (b, has_b_stopped)] = [1, 4].map(|id| {

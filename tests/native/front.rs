@@ -1,7 +1,7 @@
 //! The front door of `quorate-core`.
 
-use quorate_core::{
-    front::{Check, run},
+use quorate_core::front::{Check, run};
+use quorate_model::{
     scenario::{Replication, parse},
     util::Named,
 };
@@ -51,14 +51,7 @@ fn a_loss_is_told_with_the_names_of_the_text_and_nothing_untested_passes() {
 }
 
 #[test]
-fn an_old_behaviour_and_a_run_beyond_its_limits_get_no_pass() {
-    let kafka = "system: kafka 4.1\nacks = 1\nbehaviour: 3\nclient timeout: 5 s\nrun for: 60 s\nat 1 s Ann writes a = 1\n\
-        at 2 s the link between n1 and w1 fails\nat 20 s Ann writes b = 2\nat 40 s the network heals\nexpect no lost write";
-    let report = run(kafka).unwrap();
-    assert_eq!(
-        [&report.expectations()[0], &report.setups()[0].guarantees()[0]].map(Check::passed),
-        [None; 2]
-    );
+fn a_run_beyond_its_limits_gets_no_pass() {
     assert_eq!(run("run for: 1 s\nexpect no overloaded node").unwrap().expectations()[0].passed(), None);
     let endless = run("replication: raft\nrun for: 24 h\nat 1 s Ann writes x = 1").unwrap_err();
     assert!(endless.to_string().contains("too many steps"), "{endless}");

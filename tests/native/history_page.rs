@@ -20,7 +20,7 @@ const HEADER: &str = "client,action,value,start,end,key\n";
 /// A simulated run as CSV, with its writes numbered from 1.
 fn simulated(seed: u32) -> String {
     let address = format!(
-        "v=1&nodes=3&repl=leader&show=time&clients=3&ack=async&reads=any&link=all.lognormal.3ms.80pct&disk=all.2ms\
+        "v=2&nodes=3&repl=leader&show=time&clients=3&ack=async&reads=any&link=all.lognormal.3ms.80pct&disk=all.2ms\
          &detect=none&load=uniform&mix=40pct&think=8ms&keys=1&until=300ms&seed={seed}"
     );
     let trace = Simulation::trace_at_most(&parse(&address).scenario, 0, 1_000_000).expect("a short run");

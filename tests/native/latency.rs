@@ -5,10 +5,7 @@ use crate::scenario_at;
 use quorate_model::{
     failure_detector::Detector,
     metrics::{Interval, Latencies, Operations, Risk},
-    protocol::{
-        Behaviour,
-        leader_follower::{Ack, LeaderFollower, Members, Rules, Setup, Stage, Waits},
-    },
+    protocol::leader_follower::{Ack, LeaderFollower, Members, Rules, Setup, Stage, Waits},
     quorum::order,
     results::Simulation,
     sim::{ActorSpec, ClientRequest, Hops, Latency, MeasuredTable, Network, Route, Script, Step, World},
@@ -44,7 +41,7 @@ fn assert_near(found: f64, expected: f64, tolerance: f64, what: &str) {
 fn quiet(nodes: &str, k: u32, link: &str, hours: u32) -> String {
     let seconds = hours * 3_600;
     format!(
-        "v=1&s=quarter&nodes={nodes}&repl=leader&show=time&ack=semi.{k}&detect=none&beat=86400s&timeout=60s\
+        "v=2&s=quarter&nodes={nodes}&repl=leader&show=time&ack=semi.{k}&detect=none&beat=86400s&timeout=60s\
          &disk=all.3ms&load=uniform&keys=10&think=1s&link=all.{link}_n1.c1.const.1ms&until={seconds}s",
     )
 }
@@ -126,7 +123,6 @@ fn one_way(followers: u16, writes: u64) -> World<LeaderFollower> {
     };
     let (client, nodes) = (ActorAt(0), (1..=followers + 1).map(ActorAt).collect::<Vec<_>>());
     let setup = Rc::new(Setup {
-        behaviour: Behaviour::V2,
         quirks: quorate_model::protocol::leader_follower::Quirks::PLAIN,
         rules: synchronous(),
         groups: vec![Members { partition, nodes: nodes.clone() }],
@@ -160,7 +156,7 @@ fn one_way(followers: u16, writes: u64) -> World<LeaderFollower> {
         all.push(cast(Actor::Node(quorate_model::util::NodeId(u32::from(node.0))), *node));
     }
     let script = (0..writes).map(|number| (number * 1_000 * MS, Step::Ask(client, wish))).collect();
-    Script { steps: script, texts, are_requests_last: false }.start(all, network)
+    Script { steps: script, texts }.start(all, network)
 }
 
 fn synchronous() -> Rules {
@@ -191,7 +187,7 @@ fn waiting_for_all_followers_takes_a_harmonic_number_of_delays() {
 /// The address of an asynchronous run: eight clients write and read continuously, and the leader ships its log every 40 ms.
 fn asynchronous(followers: u32, seed: u64, script: &str) -> String {
     format!(
-        "v=1&s=quarter&nodes={}&repl=leader&show=time&ack=async&ship=40ms&disk=all.1ms&clients=8&load=uniform\
+        "v=2&s=quarter&nodes={}&repl=leader&show=time&ack=async&ship=40ms&disk=all.1ms&clients=8&load=uniform\
          &keys=100&think=1ms&link=all.exp.8ms&detect=timeout.500ms&timeout=10s&until=4s&seed={seed}{script}",
         followers + 1,
     )

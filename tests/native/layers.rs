@@ -28,7 +28,7 @@ const LAYERS: [(&str, &str); 30] = [
     ("core/forecast", "model"),
     ("core/notation", "model causes challenge"),
     ("core/story", "model causes"),
-    ("core", "placement history protocols model keys recorded cluster causes story forecast notation"),
+    ("core", "placement model causes story notation"),
     ("figures/kit", "model causes challenge notation"),
     ("figures/placement", "model kit"),
     ("figures/timeline", "model kit placement-views story-figure"),
@@ -41,7 +41,7 @@ const LAYERS: [(&str, &str); 30] = [
     ("tools/histories", "model kit recorded"),
     ("tools/keys", "model kit keys"),
     ("lab", "model notation cases"),
-    ("tools/systems", "model forecast kit story-figure timeline lab ask-figure"),
+    ("tools/systems", "model forecast kit ask-figure"),
 ];
 
 fn path(folder: &str) -> PathBuf {
@@ -119,7 +119,7 @@ fn without_its_default_feature_the_library_compiles_no_simulator() {
     assert_eq!(required, ["quorate-placement.workspace = true"]);
 }
 
-/// It has retired items, and lacks all that came after a release.
+/// It is the public face, and has only what its README shows.
 #[test]
 fn none_of_our_programs_uses_quorate_core() {
     let programs = ["web", "js", "js/keys", "site", "tools", "tests", "tests/everywhere", "xtask/bench/wasm"];

@@ -6,7 +6,7 @@ use quorate_model::{results::Run, scenario::parse};
 /// The headline, the text below it, and the picture.
 fn told(source: &str) -> [String; 3] {
     let read = from_text(source);
-    let scenario = if source.starts_with("v=1") {
+    let scenario = if source.starts_with("v=2") {
         parse(source).scenario
     } else {
         read.scenario.unwrap_or_else(|| panic!("{:?}", read.errors))
@@ -67,19 +67,19 @@ fn a_compared_ring_with_many_tokens_has_bars() {
 
 #[test]
 fn the_ring_tells_owning_from_storing() {
-    let [title, second, _] = told("v=1&s=quarter");
+    let [title, second, _] = told("v=2&s=quarter");
     assert_eq!(title, "D joined and now owns 25% of the data, all of it from B.");
     assert!(
         second
             .starts_with("With 3 copies, it stores 91.7% of the keys, and takes them over from A, B and C."),
         "{second}"
     );
-    assert_eq!(told("v=1&s=quarter&rf=1")[0], "D joined and took 25% of the data, all of it from B.");
+    assert_eq!(told("v=2&s=quarter&rf=1")[0], "D joined and took 25% of the data, all of it from B.");
 }
 
 #[test]
 fn named_keys_are_marked_on_the_ring() {
-    let [.., picture] = told("v=1&s=quarter&named=Alice_Bob&keyview=off");
+    let [.., picture] = told("v=2&s=quarter&named=Alice_Bob&keyview=off");
     has_all(&picture, &["Alice", "Bob"]);
     assert!(picture.contains("<title>Hash ring"), "the table of keys is drawn instead");
 }
@@ -102,14 +102,14 @@ fn a_text_about_ranges_or_remainders_is_told_as_keys() {
 #[test]
 fn the_examples_about_a_new_shard_and_a_new_partition_show_what_moves() {
     for example in ["fourth-shard", "more-partitions"] {
-        has_all(&told(&format!("v=1&s={example}"))[2], &["was here", "new here"]);
+        has_all(&told(&format!("v=2&s={example}"))[2], &["was here", "new here"]);
     }
 }
 
 #[test]
 fn a_number_of_keys_is_still_a_number() {
     let scenario = from_text("keys: 2,000").scenario.expect("a scenario");
-    assert_eq!((scenario.keys().count(), scenario.added().named_keys.len()), (2_000, 0));
+    assert_eq!((scenario.keys().count(), scenario.named_keys.len()), (2_000, 0));
 }
 
 #[test]
@@ -126,7 +126,7 @@ fn two_setups_of_a_ring_are_drawn_side_by_side() {
 #[test]
 fn two_setups_keep_their_names_and_one_that_cannot_be_placed_gets_no_verdict() {
     let racks =
-        "v=1&s=blank&nodes=9&racks=3&scheme=slots&parts=12&place=nts&down=r2&place2=random&show=racks";
+        "v=2&s=blank&nodes=9&racks=3&scheme=slots&parts=12&place=nts&down=r2&place2=random&show=racks";
     has_all(&told(&format!("{racks}&labels=1.Aware_2.Blind"))[2], &["Aware", "Blind", "can’t be placed"]);
     let rings =
         "copies: 2\nview: ring\nsetup Few:\n  tokens per node: 1\nsetup Many:\n  tokens per node: 64\n";
@@ -136,7 +136,7 @@ fn two_setups_keep_their_names_and_one_that_cannot_be_placed_gets_no_verdict() {
 
 #[test]
 fn a_redis_shard_needs_one_copy_whatever_the_level() {
-    let address = "v=1&s=blank&nodes=6&racks=6&scheme=slots&parts=3&rf=2&place=redis&down=n4&show=racks";
+    let address = "v=2&s=blank&nodes=6&racks=6&scheme=slots&parts=3&rf=2&place=redis&down=n4&show=racks";
     let [title, _, picture] = told(address);
     assert!(title.contains("still work") && picture.contains("1 up, needs 1"), "{title}");
 }

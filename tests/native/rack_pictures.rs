@@ -14,7 +14,7 @@ use quorate_model::{
 use quorate_tests::swarm::racks::ROOMS;
 
 /// Two partitions of Kafka, on six brokers.
-const KAFKA: &str = "v=1&s=kafka-racks&assign=p1.n1.n2.n3_p2.n4.n5.n6&down=none&down0=none";
+const KAFKA: &str = "v=2&s=kafka-racks&assign=p1.n1.n2.n3_p2.n4.n5.n6&down=none&down0=none";
 
 fn run(address: &str) -> Run {
     Run::new(parse(address).scenario)
@@ -26,7 +26,7 @@ fn drawn(run: &Run, picture: Picture) -> String {
 
 #[test]
 fn each_name_of_a_picture_draws_its_own_subject() {
-    let run = run("v=1&s=cassandra-racks&named=Ann_Ben&keyview=off&show=ring_racks");
+    let run = run("v=2&s=cassandra-racks&named=Ann_Ben&keyview=off&show=ring_racks");
     let [racks, keys, ring] =
         [Picture::Racks, Picture::Keys, Picture::Ring].map(|picture| drawn(&run, picture));
     assert!(racks.contains(">Racks: ") && racks.contains("Rack r1"), "{racks}");
@@ -36,7 +36,7 @@ fn each_name_of_a_picture_draws_its_own_subject() {
 
 #[test]
 fn every_unit_and_copy_is_a_part_with_a_menu() {
-    let run = run("v=1&s=blank&nodes=4&racks=2&dcs=2&assign=p1.n1.n2_p2.n3.n4&show=racks");
+    let run = run("v=2&s=blank&nodes=4&racks=2&dcs=2&assign=p1.n1.n2_p2.n3.n4&show=racks");
     for room in ROOMS {
         let rows = Rows::new(&run, room, &Picks::default(), true, None).expect("racks");
         let parts: Vec<Part> =

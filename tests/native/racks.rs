@@ -27,7 +27,7 @@ const fn dc(number: u32) -> Unit {
 }
 
 fn start(id: &str) -> State {
-    State::open(&format!("v=1&s={id}"))
+    State::open(&format!("v=2&s={id}"))
 }
 
 fn after(state: &State, edits: &[Edit]) -> State {
@@ -130,7 +130,7 @@ fn a_new_rack_gets_as_many_nodes_as_the_largest() {
         (vec![], 10),
         "nothing is said of what is gone"
     );
-    let one = State::open("v=1&s=ring&show=racks");
+    let one = State::open("v=2&s=ring&show=racks");
     let refused = one.after(&Action::Edit(Edit::RemoveRack(Site::FIRST)));
     assert!(refused.refusal().is_some_and(|why| why.contains("last rack")), "{:?}", refused.refusal());
     let nowhere = one.after(&Action::Edit(Edit::AddRack(DcId(9))));
@@ -216,7 +216,7 @@ fn counts_per_rack_and_data_centre_match_a_full_scan() {
 #[test]
 fn too_many_copies_are_rejected_before_placement() {
     let many =
-        |rest: &str| State::open(&format!("v=1&s=ring&nodes=1000&racks=10&show=racks&scheme=slots{rest}"));
+        |rest: &str| State::open(&format!("v=2&s=ring&nodes=1000&racks=10&show=racks&scheme=slots{rest}"));
     for place in
         PlacementKind::words().into_iter().map(|(word, _)| word).filter(|word| !word.starts_with("nts"))
     {
@@ -229,17 +229,17 @@ fn too_many_copies_are_rejected_before_placement() {
     assert!(wording.contains("1000100 copies in total are too many (at most 1000000)"), "{wording}");
     assert!(racks(&all).is_empty());
     assert_eq!(racks(&many("&parts=10000&rf=100&place=random")).len(), 10_000);
-    let few = State::open("v=1&s=ring&nodes=3&rf=1000&show=racks");
+    let few = State::open("v=2&s=ring&nodes=3&rf=1000&show=racks");
     assert_eq!((racks(&few).len(), racks(&few).copies(0)), (450, (3, 3)), "no more than there are nodes");
 }
 
 #[test]
 fn changes_involving_an_unplaceable_cluster_are_described() {
     for address in [
-        "v=1&s=ring&nodes=5&nodes0=4&rf=3&rf0=d1.2&show=racks",
-        "v=1&s=ring&nodes=5&nodes0=4&rf0=3&rf=d1.2&show=racks",
-        "v=1&s=ring&nodes=6&nodes0=1&place=redis&rf=2&show=racks",
-        "v=1&s=ring&nodes=4&nodes0=5&scheme=slots&place=nts&place0=spread&show=racks",
+        "v=2&s=ring&nodes=5&nodes0=4&rf=3&rf0=d1.2&show=racks",
+        "v=2&s=ring&nodes=5&nodes0=4&rf0=3&rf=d1.2&show=racks",
+        "v=2&s=ring&nodes=6&nodes0=1&place=redis&rf=2&show=racks",
+        "v=2&s=ring&nodes=4&nodes0=5&scheme=slots&place=nts&place0=spread&show=racks",
     ] {
         let state = State::open(address);
         assert!(!texts(state.run()).is_empty() && !text::headline(state.run()).is_empty(), "{address}");
@@ -422,62 +422,62 @@ fn the_headline_says_whether_the_rack_may_be_switched_off() {
 /// Each entry is (address, headline, text below the headline).
 const HEADLINES: [(&str, &str, &str); 12] = [
     (
-        "v=1&s=rack-loss",
+        "v=2&s=rack-loss",
         "Yes. Raft still works.",
         "But none of the other 4 nodes may fail now. Without N3, for example, 2 of 3 partitions would stop.",
     ),
     (
-        "v=1&s=cassandra-racks&nodes=12&vnodes=2&down=r2&show=racks",
+        "v=2&s=cassandra-racks&nodes=12&vnodes=2&down=r2&show=racks",
         "QUORUM still works with rack r2 down.",
         "But none of the other 8 nodes may fail now. Without n1, for example, 7 of 24 token ranges would stop.",
     ),
     (
-        "v=1&s=cassandra-racks&nodes=12&vnodes=2&show=racks",
+        "v=2&s=cassandra-racks&nodes=12&vnodes=2&show=racks",
         "You can switch off any one rack.",
         "Two failures at once can be too many: without n1 and n2, 2 of 24 token ranges would stop.",
     ),
     (
-        "v=1&s=cassandra-racks&nodes=12&vnodes=2&place=walk&down=r2&show=racks",
+        "v=2&s=cassandra-racks&nodes=12&vnodes=2&place=walk&down=r2&show=racks",
         "With rack r2 down, 7 of 24 token ranges stop.",
         "At QUORUM, each token range needs a majority of its copies, 2 of 3.",
     ),
     (
-        "v=1&s=shard-grid",
+        "v=2&s=shard-grid",
         "QUORUM still works with A2 down.",
         "But keep A1 and A3 running. Without A1, 1 of 3 partitions would stop.",
     ),
     (
-        "v=1&s=hdfs-racks",
+        "v=2&s=hdfs-racks",
         "Reads and writes still work with rack r3 down.",
         "But 9 of 24 blocks have only one copy left. Without dn1, 2 of 24 blocks would be offline.",
     ),
     (
-        "v=1&s=rack-blind",
+        "v=2&s=rack-blind",
         "Evenly spread: QUORUM still works with rack r1 down.",
         "Random placement: 6 of 24 partitions stop.",
     ),
     (
-        "v=1&s=kafka-racks",
+        "v=2&s=kafka-racks",
         "With Broker 2 and rack r1 down, 12 of 24 partitions can’t be written with acks=all.",
         "At acks=all, each partition needs 2 copies in sync. Rack r1 was already down. On its own, losing Broker 2 would have been harmless.",
     ),
     (
-        "v=1&s=two-dcs&down=d1-d2&down0=none",
+        "v=2&s=two-dcs&down=d1-d2&down0=none",
         "With data centre d1 and data centre d2 down, all 24 token ranges are offline.",
         "The data is still on disk.",
     ),
     (
-        "v=1&s=redis-cluster&down=n1",
+        "v=2&s=redis-cluster&down=n1",
         "Reads and writes still work with n1 down.",
         "But keep n5 running: it has the last copy of its slots. Before you stop another master, wait until Redis has replaced n1.",
     ),
     (
-        "v=1&s=redis-cluster&down=n1-n2",
+        "v=2&s=redis-cluster&down=n1-n2",
         "With n1 and n2 down at once, the whole cluster stops.",
         "Only 1 of 3 masters is left, too few to elect new ones. If Redis has time to replace each master before the next one stops, it survives.",
     ),
     (
-        "v=1&s=redis-cluster&down=n1-n5",
+        "v=2&s=redis-cluster&down=n1-n5",
         "With n1 and n5 down, the whole cluster stops.",
         "All copies of shard 1 are down, and by default Redis Cluster then refuses all requests.",
     ),

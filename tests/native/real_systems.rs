@@ -13,7 +13,7 @@ use quorate_model::{
 fn an_idempotent_producer_keeps_its_order_through_a_failover() {
     let is_in_order = |set: &str| {
         let writes: Vec<String> = (1..20).map(|second| format!("{second}s.put.x.{second}")).collect();
-        let cluster = "v=1&model=2&sys=kafka&nodes=3&link=all.const.1ms&timeout=5s&until=30s";
+        let cluster = "v=2&sys=kafka&nodes=3&link=all.const.1ms&timeout=5s&until=30s";
         let parsed = parse(&format!("{cluster}&set={set}&do=2500.crash.n1_{}", writes.join("_")));
         let trace = Simulation::checked(&parsed.scenario, 0, None).unwrap();
         let acknowledged = trace.operations.iter().filter(|op| op.outcome == Outcome::Ok).count();
@@ -44,7 +44,7 @@ fn only_strict_patroni_is_said_to_hang_without_its_last_standby() {
 
 #[test]
 fn there_is_no_forecast_for_a_single_open_block() {
-    let scenario = parse("v=1&sys=hdfs&fail=node.2.10min").scenario;
+    let scenario = parse("v=2&sys=hdfs&fail=node.2.10min").scenario;
     assert!(Forecast::new(&scenario, 0).unwrap_err().contains("application"));
 }
 

@@ -6,7 +6,7 @@ use std::{env, fs, path::Path};
 const INTRO: &str = "\
 # Settings
 
-An address lists the settings that differ from its example: `v=1&s=ring&nodes=5&vnodes=16`. The
+An address lists the settings that differ from its example: `v=2&s=ring&nodes=5&vnodes=16`. The
 [playground](sharing.md#share) writes it for you, and this page is for those who write it by hand, or [as a text](notation.md).
 
 - `v` is the version, always `1`. `s` is the [example](presets.md) to start from.

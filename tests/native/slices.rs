@@ -9,12 +9,12 @@ use quorate_model::{
 
 /// Up to 1,000 nodes, 100 racks and a million replicas, and simulations that reach the step limit.
 const SLOWEST: [&str; 6] = [
-    "v=1&s=cassandra-16&nodes=1000&racks=100&place=nts&vnodes=256&down=r1&show=racks",
-    "v=1&nodes=1000&racks=100&scheme=slots&parts=10000&rf=100&place=hdfs&show=racks",
-    "v=1&nodes=1000&racks=100&scheme=slots&parts=10000&rf=100&place=awareness&show=racks",
-    "v=1&nodes=1000&racks=100&scheme=slots&parts=10000&rf=100&place=spread&show=racks",
-    "v=1&s=crash-modes&until=86400s&modes=3&show=time",
-    "v=1&nodes=64&repl=leader&clients=64&until=86400s&modes=3&ack=sync&show=time",
+    "v=2&s=cassandra-16&nodes=1000&racks=100&place=nts&vnodes=256&down=r1&show=racks",
+    "v=2&nodes=1000&racks=100&scheme=slots&parts=10000&rf=100&place=hdfs&show=racks",
+    "v=2&nodes=1000&racks=100&scheme=slots&parts=10000&rf=100&place=awareness&show=racks",
+    "v=2&nodes=1000&racks=100&scheme=slots&parts=10000&rf=100&place=spread&show=racks",
+    "v=2&s=crash-modes&until=86400s&modes=3&show=time",
+    "v=2&nodes=64&repl=leader&clients=64&until=86400s&modes=3&ack=sync&show=time",
 ];
 
 #[test]

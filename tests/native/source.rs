@@ -104,11 +104,9 @@ fn settings_are_named_by_their_constants() {
     assert!(found.is_empty(), "use the constants of `scenario::key`: {found:#?}");
 }
 
-/// A new setting goes into `added.rs`, and a new function can often belong to a type that isn't released.
+/// What isn't for other programs belongs in an inner crate, so nothing needs hiding.
 #[test]
-fn hidden_items_of_core_do_not_multiply() {
-    const MOST: usize = 142;
-    let found =
-        lines(|file, line| file.to_string_lossy().contains("/core/") && line.contains("#[doc(hidden)]"));
-    assert!(found.len() <= MOST, "core has {} hidden items", found.len());
+fn no_item_is_hidden_from_the_documentation() {
+    let found = lines(|_, line| line.contains("#[doc(hidden)]"));
+    assert!(found.is_empty(), "{found:#?}");
 }

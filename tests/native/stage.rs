@@ -75,7 +75,7 @@ drawn_runs! {
 #[test]
 fn examples_have_true_stills_and_keep_their_past() {
     let scenarios = preset::all()
-        .map(|it| (it.id, it.scenario().opened()))
+        .map(|it| (it.id, it.scenario()))
         .filter(|(_, it)| it.diagram(true) == DiagramKind::Stage);
     let staged: Vec<_> = scenarios.filter_map(|(id, it)| Some((id, Staged::new(it).ok()?))).collect();
     assert!(staged.len() > 50, "{}", staged.len());
@@ -158,7 +158,7 @@ fn a_replaced_leader_that_comes_back_only_acts_as_one() {
 
 #[test]
 fn a_client_counts_its_answers_on_a_phone_too() {
-    let address = "v=1&s=quorum-repair&names=c1.Ann&repair=none&link=all.const.4ms&do=2.put.price.10_20.kill.n1_22.put.price.12&until=40ms";
+    let address = "v=2&s=quorum-repair&names=c1.Ann&repair=none&link=all.const.4ms&do=2.put.price.10_20.kill.n1_22.put.price.12&until=40ms";
     let Staged { stage, .. } = Staged::new(scenario_at(address)).expect("a replicated run");
     let layout = Layout::bare(&stage, 340.0.into());
     let still = |row| to_svg(&stage.picture(&layout, Playhead::Still(row)), Palette::Light);
@@ -168,7 +168,7 @@ fn a_client_counts_its_answers_on_a_phone_too() {
 #[test]
 fn a_press_beyond_a_limit_is_refused() {
     let lines: Vec<String> = (0..limit::SCRIPT_LINES).map(|at| format!("{}.heal", at + 1)).collect();
-    let full = scenario_at("v=1&s=blank&repl=leader&show=time&until=3s")
+    let full = scenario_at("v=2&s=blank&repl=leader&show=time&until=3s")
         .with_edit(&Edit::set("do", lines.join("_")))
         .unwrap();
     let full = Staged::new(full).unwrap();

@@ -18,7 +18,7 @@ fn stale(w: u32, r: u32, think_us: u64) -> (u32, u32) {
     let (mut reads, mut missed) = (0, 0);
     for seed in 0..SEEDS {
         let address = format!(
-            "v=1&nodes=3&rf=3&repl=leaderless&coord=client&repair=none&w={w}&r={r}&show=time&link=all.exp.{MEAN_MS}ms&disk=all.0\
+            "v=2&nodes=3&rf=3&repl=leaderless&coord=client&repair=none&w={w}&r={r}&show=time&link=all.exp.{MEAN_MS}ms&disk=all.0\
              &load=sequential&keys=1&think={think_us}us&timeout=10s&until=30s&seed={seed}"
         );
         let simulation = Simulation::new(&crate::scenario_at(&address), 0).expect("a simulation");

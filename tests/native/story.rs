@@ -143,7 +143,7 @@ fn each_cause_keeps_its_row_however_little_room_there_is() {
 fn every_setup_of_every_replicated_example_has_a_true_and_legible_story() {
     let mut failures = Vec::new();
     for preset in bulk::sample(scenario::preset::all(), 5) {
-        let scenario = scenario::parse(&format!("v=1&s={}", preset.id)).scenario;
+        let scenario = scenario::parse(&format!("v=2&s={}", preset.id)).scenario;
         let results = results(&scenario);
         let Some(stories) = timeline::stories(&results) else { continue };
         let of_setup = |setup: &quorate_figures::story::Setup| {
@@ -227,7 +227,7 @@ fn each_change_of_the_reader_is_told_with_its_effect() {
         ),
         ("failed-write&nodes=6&nodes0=4", "You chose 6 nodes. That changes no answer in this run."),
     ] {
-        let found = at(&format!("v=1&s={address}")).explanation;
+        let found = at(&format!("v=2&s={address}")).explanation;
         let all: Vec<String> =
             found.causes.iter().chain(&found.changes).map(|it| plain(&it.sentence.to_string())).collect();
         assert!(all.iter().any(|it| it.ends_with(told)), "{address}: {all:#?}");
@@ -237,7 +237,7 @@ fn each_change_of_the_reader_is_told_with_its_effect() {
 #[test]
 fn a_proof_that_skips_a_request_blames_no_setting() {
     let told = at(
-        "v=1&s=lww-skew&nodes=7&nodes0=3&do=2.put.x.a.c1.n1_18.put.x.1.n6_20.put.x.b.c2.n2_44.get.x.c2.n2",
+        "v=2&s=lww-skew&nodes=7&nodes0=3&do=2.put.x.a.c1.n1_18.put.x.1.n6_20.put.x.b.c2.n2_44.get.x.c2.n2",
     );
     assert!(
         plain(&told.words()).contains("You added the write x=1 at 18 ms, so a write is overwritten unseen.")
@@ -253,7 +253,7 @@ fn a_proof_that_skips_a_request_blames_no_setting() {
 
 #[test]
 fn a_second_setup_starts_at_its_first_difference() {
-    let results = results(&scenario::parse("v=1&s=crash-modes&modes=2").scenario);
+    let results = results(&scenario::parse("v=2&s=crash-modes&modes=2").scenario);
     let (all, pins) = (SequenceView::all_stories(&results), Pins::default());
     let other = all[1].next_to(all[0]);
     let both =
@@ -338,7 +338,7 @@ fn a_cut_in_the_timing_diagram_names_its_nodes() {
 fn a_node_that_is_said_to_drop_a_write_no_longer_has_it_in_that_row() {
     let mut rows = 0;
     for example in ["raft", "figure-8", "split-brain", "raft&nodes=7"] {
-        let story = at(&format!("v=1&s={example}")).story;
+        let story = at(&format!("v=2&s={example}")).story;
         for row in story.rows(MAX_ROWS, &Pins::default()) {
             let BeatKind::Drops { write, nodes, .. } = &row.beat.kind else { continue };
             let mut states = story.nodes().zip(&row.nodes).filter(|(node, _)| nodes.contains(node));

@@ -29,7 +29,7 @@ fn assert_violates(address: &str, rules: &[Guarantee]) {
 
 #[test]
 fn reads_from_followers_are_not_linearizable_even_if_writes_are_synchronous() {
-    let followers = "v=1&s=sync-async&modes=1&reads=sticky&clients=2&link=all.const.1ms_n1.n3.const.30ms&until=120ms&do=2.put.x.1.c1_12.get.x.c1_16.get.x.c2";
+    let followers = "v=2&s=sync-async&modes=1&reads=sticky&clients=2&link=all.const.1ms_n1.n3.const.30ms&until=120ms&do=2.put.x.1.c1_12.get.x.c1_16.get.x.c2";
     assert_violates(followers, &[Guarantee::Linearizable]);
     let at_ns = violated(followers)[0].violation().expect("it is violated").at_ns;
     assert_eq!(at_ns, 18_000_000, "when the second read ends, although the write is still going on");

@@ -311,17 +311,17 @@ test("a fourth node moves 24.370 % of a hash ring, and 75 % with hash mod N", ()
 });
 
 test("parse reports an event whose node is missing, and run ignores that event", () => {
-  const address = "v=1&s=crash-modes&do=2.put.x.1_10.kill.n9";
+  const address = "v=2&s=crash-modes&do=2.put.x.1_10.kill.n9";
   const message = "do=10.kill.n9 names n9, which is not in the cluster, so the event is ignored: add it to the cluster, or change the event";
   assert.deepEqual(parse(address).errors, [{ code: "node", field: "do", value: "10.kill.n9", message, hint: null }]);
   assert.equal(parse(address).address, address);
-  assert.equal(quorate.run(address).digest, quorate.run("v=1&s=crash-modes&do=2.put.x.1").digest);
-  assert.equal(parse("v=1&s=raft&nodes=2").errors.length, 4);
+  assert.equal(quorate.run(address).digest, quorate.run("v=2&s=crash-modes&do=2.put.x.1").digest);
+  assert.equal(parse("v=2&s=raft&nodes=2").errors.length, 4);
 });
 
 test("parse returns the canonical address, the scenario and the errors", () => {
-  const { address, scenario, errors } = parse("https://example.org/q/?utm_source=x#v=1&s=quarter&vnodes=0&hsah=md5");
-  assert.equal(address, "v=1&s=quarter");
+  const { address, scenario, errors } = parse("https://example.org/q/?utm_source=x#v=2&s=quarter&vnodes=0&hsah=md5");
+  assert.equal(address, "v=2&s=quarter");
   assert.deepEqual(errors, [
     { code: "unknown-field", field: "hsah", value: "md5", message: "hsah=md5 is not a setting and is ignored", hint: "hash" },
     { code: "range", field: "vnodes", value: "0", message: "vnodes=0 must be between 1 and 1,024", hint: "1" },

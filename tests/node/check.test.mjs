@@ -41,10 +41,10 @@ test("an order explains every read, and a witness is a contradiction on its own"
 
 test("check accepts the operations of run as they are", () => {
   for (const name of ["read-your-writes", "crash-modes", "split-brain", "monotonic-reads"]) {
-    const { operations } = run(`v=1&s=${name}`);
+    const { operations } = run(`v=2&s=${name}`);
     assert.equal(typeof check({ operations, model: "cas-register" }).ok, "boolean", name);
   }
-  const broken = check({ operations: run("v=1&s=read-your-writes").operations, model: "cas-register" });
+  const broken = check({ operations: run("v=2&s=read-your-writes").operations, model: "cas-register" });
   assert.equal(broken.ok, false);
   assert.match(broken.sentence, /returned the value before it/);
 });

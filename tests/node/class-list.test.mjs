@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { answersInList } from "../../js/command/class-list.mjs";
 
-const [A, B] = ["https://example.org/play/#v=1&s=blank&rf=2", "v=1&s=blank&rf=3"];
+const [A, B] = ["https://example.org/play/#v=2&s=blank&rf=2", "v=2&s=blank&rf=3"];
 const BOTH = [{ name: "Anna", answer: A }, { name: "Bob", answer: B }];
 
 test("titles, headers and empty rows are no students", () => {

@@ -348,5 +348,5 @@ test("judge has a verdict for each line of a list, and without answers says whic
   assert.equal(status, 1);
   assert.match(stdout, /^Ann, A\.: won\..*\nBen: lost at attack\..*Without rack.*\nCy: lost at rules\. This line has no link\.\n.*lost at attack.*\n\n1 of 4 won\.\n$/);
   assert.equal(quorate(["judge", challenge, right]).status, 0);
-  assert.equal(quorate(["judge", "v=1&s=ring", right]).status, 2);
+  assert.equal(quorate(["judge", "v=2&s=ring", right]).status, 2);
 });

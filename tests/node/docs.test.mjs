@@ -1,8 +1,8 @@
-// Runs the examples in docs/javascript.md. The text after each arrow must be the result of the line.
+// Runs the examples in the user docs. In docs/javascript.md, the text after each arrow must be the result of the line.
 // Also compares the README with what it quotes.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readFile } from "node:fs/promises";
+import { readFile, readdir } from "node:fs/promises";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { quorate, thrown } from "./quorate.mjs";
@@ -12,13 +12,34 @@ const guide = await readFile(new URL("../../docs/javascript.md", import.meta.url
 const types = await readFile(new URL("module/quorate.d.ts", DIST), "utf8");
 const functions = Object.keys(quorate).filter((name) => /^[a-z]+$|Cluster$|Config$|Keys$|.Ring$|Text$/.test(name) && name !== "default");
 
-for (const [, title, example] of guide.matchAll(/^## ([^\n]+)\n(?:(?!^## ).)*?^```js\n(.*?)^```/gms)) {
-  test(`guide: ${title}`, () => {
-    const program = example.replace(/^(.*) \/\/ → (.*)$/gm, "assert.deepEqual($1, $2);");
-    assert.match(program, /assert/);
+const blocksIn = (markdown, language) => [...markdown.matchAll(new RegExp(`^\`\`\`${language}\\b.*\\n([^]*?)^\`\`\``, "gm"))].map(([, block]) => block);
+
+for (const section of guide.split(/^## /m).filter((section) => blocksIn(section, "js").length)) {
+  test(`guide: ${section.split("\n")[0]}`, () => {
+    const examples = blocksIn(section, "js").map((example) => example.replace(/^(.*) \/\/ → (.*)$/gm, "assert.deepEqual($1, $2);"));
+    for (const example of examples) assert.match(example, /assert/);
+    // An example can use the names of those before it in its section.
+    const program = examples.reduceRight((later, example) => `${example}\n{ ${later} }`, "");
     new Function("assert", "thrown", ...functions, program)(assert, thrown, ...functions.map((name) => quorate[name]));
   });
 }
+
+test("every scenario in the user docs is read without a remark, and meets its expectations", async () => {
+  const docs = (await readdir(new URL("../../docs/", import.meta.url))).filter((name) => name.endsWith(".md"));
+  let count = 0;
+  for (const file of ["README.md", ...docs.map((name) => `docs/${name}`)]) {
+    for (const text of blocksIn(await readFile(new URL(`../../${file}`, import.meta.url), "utf8"), "quorate")) {
+      const { address, errors, warnings } = quorate.fromText(text);
+      assert.deepEqual([errors, warnings], [[], []], text);
+      // A challenge starts with its expectations unmet, and the README's question shows a failure.
+      if (!/^(allow|attack|expect never)/m.test(text)) {
+        for (const expectation of quorate.explain(address).expectations) assert.equal(expectation.met, true, text);
+      }
+      count += 1;
+    }
+  }
+  assert.ok(count > 20);
+});
 
 test("docs/javascript.md and the types name every function", () => {
   assert.ok(functions.length > 15);

@@ -6,7 +6,7 @@ import { fixedThemeOf, shownOf, stepsOf, svgOf } from "../../www/still/drawing.j
 import { htmlOf } from "./plugin.mjs";
 import { quorate } from "./quorate.mjs";
 
-const STORY = 'replication: leader\nat 1 ms Ann writes x = 1\nat 20 ms say "A <b> & \'c\'."\nat 1500 ms Ann reads x', RING = "v=1&s=quarter&scheme=mod&rf=1";
+const STORY = 'replication: leader\nat 1 ms Ann writes x = 1\nat 20 ms say "A <b> & \'c\'."\nat 1500 ms Ann reads x', RING = "v=2&s=quarter&scheme=mod&rf=1";
 const drawings = (text, attributes) => [...htmlOf(text, `loading=interaction ${attributes}`, { strict: true }).matchAll(/"(data:[^"]*)"/g)].map(([, url]) => svgOf(url));
 const altOf = (text, attributes) => /alt="([^"]*)"/.exec(htmlOf(text, attributes, { strict: true }))[1];
 
@@ -24,7 +24,7 @@ test("the rows of a story are found in its drawings, one below the other", () =>
 test("every picture that the widget's types name can be drawn", () => {
   const types = readFileSync(new URL("../../js/element.d.ts", import.meta.url), "utf8");
   const names = /picture\?: ("stage" .*);/.exec(types)[1].split(" | ").map((it) => JSON.parse(it));
-  const addresses = [RING, "v=1&s=read-flips", "v=1&s=crash-modes", "v=1&s=quarter&scheme=range&splits=m"];
+  const addresses = [RING, "v=2&s=read-flips", "v=2&s=crash-modes", "v=2&s=quarter&scheme=range&splits=m"];
   const draws = (name, address) => {
     try { return drawings(address, `picture=${name}`).length > 0; } catch { return false; }
   };
@@ -37,7 +37,7 @@ test("the drawings obey theme, at and label", () => {
   const [svg] = drawings(STORY, "at=20");
   assert.match(stepsOf(svg)[shownOf(svg) - 1].label, /A <b> & 'c'/);
   assert.deepEqual(["at=0", "at=9999", ""].map((at) => shownOf(drawings(STORY, at)[0])), [0, undefined, undefined]);
-  assert.equal(drawings("v=1&s=crash-modes", "at=10").at(-1), quorate.illustrate("v=1&s=crash-modes&at=10ms", { picture: "shown", width: 640 }).svg);
+  assert.equal(drawings("v=2&s=crash-modes", "at=10").at(-1), quorate.illustrate("v=2&s=crash-modes&at=10ms", { picture: "shown", width: 640 }).svg);
   assert.match(drawings(RING, "label='Größe & Co'")[0], />Größe &amp; Co</);
 });
 

@@ -50,7 +50,7 @@ test("nothing is claimed about the keys that move from hash mod N to a ring", ()
 
 test("no example is explained or drawn with a placeholder for unfinished work", () => {
   const list = readFileSync(new URL("../../docs/presets.md", import.meta.url), "utf8");
-  const examples = [...list.matchAll(/^\| `([a-z0-9-]+)` \|/gm)].map(([, id]) => `v=1&s=${id}`);
+  const examples = [...list.matchAll(/^\| `([a-z0-9-]+)` \|/gm)].map(([, id]) => `v=2&s=${id}`);
   assert.ok(examples.length >= 183, String(examples.length));
   for (const address of sample(examples, 6)) {
     assert.deepEqual(parse(address).errors, [], address);

@@ -88,7 +88,7 @@ test("errors name the option and what is allowed", () => {
   refused(() => movement({ scheme: "ring", hash: "md5", before: nodes }), "missing", "after");
   refused(() => movement({ scheme: "ring", hash: "md5", before: nodes, after: [{ id: "a", weight: 1e9 }] }), "range", "after[0].weight");
   refused(() => movement({ scheme: "ring", hash: "md5", before: nodes, after: nodes, of: "all" }), "word", "of");
-  for (const value of [undefined, null, 7, 7n, {}, [], Symbol("a"), new String("v=1")]) {
+  for (const value of [undefined, null, 7, 7n, {}, [], Symbol("a"), new String("v=2")]) {
     refused(() => parse(value), "type", "address", /is not a string/);
   }
 });
@@ -112,7 +112,7 @@ test("limits are checked before memory is allocated", () => {
   refused(() => place({ ...ring, nodes: many, rf: 100, positions: new BigUint64Array(100000) }), "limit", "rf");
   const long = [{ id: "x".repeat(1024) }];
   refused(() => place({ ...ring, nodes: long, positions: new BigUint64Array(500000) }), "limit", "rf", /1024 bytes/);
-  assert.equal(parse("v=1&s=ring&".padEnd(2 ** 28, "x")).errors[0].code, "too-long");
+  assert.equal(parse("v=2&s=ring&".padEnd(2 ** 28, "x")).errors[0].code, "too-long");
   assert.ok(memoryTaken() - before < 2 ** 26, `${memoryTaken() - before} bytes`);
 });
 
@@ -230,7 +230,7 @@ test("calls with random values in place of options return an answer or throw our
     const renamed = { nodes: numbered ?? nodes, rf: perDc ?? options.rf };
     return call(Object.fromEntries(Object.entries({ ...options, ...renamed }).filter(([, value]) => value !== undefined)));
   };
-  const address = "v=1&s=ring&nodes=5&racks=2&rf=3";
+  const address = "v=2&s=ring&nodes=5&racks=2&rf=3";
   const ofAddress = (call) => (options) => call(address, options);
   const calls = [
     [called(assign), ["placement", "numbered", "partitions", "rf", "choices"]],
@@ -270,7 +270,7 @@ test("calls with random values in place of options return an answer or throw our
 
 test("random values in place of the options object do no harm", () => {
   const random = seeded(7);
-  const address = "v=1&s=ring&nodes=5&racks=2&rf=3";
+  const address = "v=2&s=ring&nodes=5&racks=2&rf=3";
   for (let round = 0; round < share(3000, 4); round++) {
     const [value, other] = [anything(random), anything(random)];
     for (const call of [
@@ -313,7 +313,7 @@ test("random values in the options of route do no harm", () => {
   for (const options of calls) assert.equal(route(options).length, 1, "the instance lives");
 });
 
-const SEARCHED = "v=1&s=false-detection&ship=15ms&do=2.put.x.1";
+const SEARCHED = "v=2&s=false-detection&ship=15ms&do=2.put.x.1";
 
 test("random values in the options of search do no harm", () => {
   const random = seeded(13);
@@ -330,7 +330,7 @@ test("random values in the options of search do no harm", () => {
       () => search(SEARCHED, { ...options, maxRuns: 3, kinds: [value] }),
       () => search(SEARCHED, { ...options, maxRuns: value }),
       () => search(value, { ...options, maxRuns: 3 }),
-      () => search("v=1&s=ring", value),
+      () => search("v=2&s=ring", value),
     ]) {
       const error = thrown(call);
       if (error === undefined) answers++;
@@ -360,7 +360,7 @@ test("an error names the getter that threw", () => {
   };
   const trap = (name) => Object.defineProperty({}, name, { get: bomb, enumerable: true });
   const kafka = { placement: "kafka", nodes: named("n1"), partitions: 1, rf: 1 };
-  const address = "v=1&s=ring";
+  const address = "v=2&s=ring";
   refused(() => levels({ rf: trap("dc1"), read: "one", write: "one" }), "unreadable", "rf.dc1");
   refused(() => levels({ rf: new Proxy({}, { ownKeys: bomb }), read: "one", write: "one" }), "unreadable", "rf");
   refused(() => levels(Object.assign(trap("rf"), { read: "one", write: "one" })), "unreadable", "rf");
@@ -386,12 +386,12 @@ test("calls that would take too much time or memory are refused first", () => {
   refused(() => assign({ placement: "walk", nodes: many.slice(0, 200), rf: 100, vnodes: 1000 }), "limit", "rf");
   const dcs = Object.fromEntries(Array.from({ length: 101 }, (_, at) => [`d${at}`, 1]));
   refused(() => levels({ rf: dcs, read: "one", write: "one" }), "limit", "rf", /100 is the most/);
-  refused(() => survive("v=1&s=ring", { down: new Array(10001) }), "limit", "down");
+  refused(() => survive("v=2&s=ring", { down: new Array(10001) }), "limit", "down");
   delete dcs.d0;
   assert.equal(levels({ rf: dcs, read: "local-quorum", write: "each-quorum" }).strong, true);
   assert.equal(assign({ placement: "kafka", nodes: many, partitions: 20, rf: 3, choices: { startIndex: 9999 } }).length, 20);
-  for (const call of [() => survive("v=1&s=thousand"), () => breakers("v=1&s=thousand", { level: "one", size: 400 })]) call();
-  render("v=1&s=thousand", { picture: "racks" });
+  for (const call of [() => survive("v=2&s=thousand"), () => breakers("v=2&s=thousand", { level: "one", size: 400 })]) call();
+  render("v=2&s=thousand", { picture: "racks" });
   assert.equal(render("x".repeat(300000)), render(""));
   assert.ok(memoryTaken() - before < 2 ** 28, `${memoryTaken() - before} bytes`);
 });
@@ -409,7 +409,7 @@ test("no string makes parse throw", async () => {
   const file = new URL("../addresses/hostile.txt", import.meta.url);
   const addresses = (await readFile(file, "utf8")).split("\n").filter((line) => line && !line.startsWith("# "));
   const random = seeded(3);
-  const letters = "v=1&s=ring&nodes=3_n1.90deg-HH.z#?%/:\ud800😀\0\u202e\n0123456789";
+  const letters = "v=2&s=ring&nodes=3_n1.90deg-HH.z#?%/:\ud800😀\0\u202e\n0123456789";
   for (let i = 0; i < share(3000, 20); i++) {
     addresses.push(Array.from({ length: random(60) }, () => letters[random(letters.length)]).join(""));
   }

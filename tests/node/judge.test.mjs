@@ -21,7 +21,7 @@ test("a verdict has its stage, its reason and the run that proves it", () => {
 test("an answer can't bring its own rules, and one that can't be read loses", () => {
   const easy = SEAT.replace(/^(attack|drill):.*$/gm, "");
   assert.deepEqual([judge(easy, easy).won, judge(SEAT, easy).won], [true, false]);
-  for (const answer of ["", "v=1&nodes=x", "v=1&z=abc", "at 5 ms nobody dies"]) assert.equal(judge(SEAT, answer).stage, "rules", answer);
+  for (const answer of ["", "v=2&nodes=x", "v=2&z=abc", "at 5 ms nobody dies"]) assert.equal(judge(SEAT, answer).stage, "rules", answer);
   for (const challenge of ["nodes: 3", "goal: Try.", 7]) assert.equal(thrown(() => judge(challenge, SEAT)).field, "challenge");
 });
 

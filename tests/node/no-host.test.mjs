@@ -123,7 +123,7 @@ test("only HTML can be live", () => {
 });
 
 test("Share offers files first on a local address, and both HTML files work from disk", async (t) => {
-  const page = await openPlayground(t, "v=1&s=one-crash"), asked = [];
+  const page = await openPlayground(t, "v=2&s=one-crash"), asked = [];
   page.on("request", (request) => asked.push(request.url()));
   await page.locator("[name=share]").click();
   await page.locator("[name=save-html]").waitFor();
@@ -157,7 +157,7 @@ test("the command reads our SVG as its scenario, and refuses other pictures", ()
 });
 
 test("dropping our SVG on the playground opens its scenario", async (t) => {
-  const page = await openPlayground(t, "v=1&s=ring");
+  const page = await openPlayground(t, "v=2&s=ring");
   const drop = (svg) => page.evaluate((text) => {
     const dataTransfer = new globalThis.DataTransfer();
     dataTransfer.items.add(new File([text], "a.svg", { type: "image/svg+xml" }));

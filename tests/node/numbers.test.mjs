@@ -34,12 +34,12 @@ test("partitions are counted from 0", () => {
   assert.match(said, /stay in P5\. New ones go to P7/);
   assert.doesNotMatch(said, /\bn6\b/);
   const ten = Array.from({ length: 10 }, (_, at) => `P${at}`);
-  assert.deepEqual(parse("v=1&s=more-partitions&nodes=10").scenario.now.nodes.map(({ name }) => name), ten);
+  assert.deepEqual(parse("v=2&s=more-partitions&nodes=10").scenario.now.nodes.map(({ name }) => name), ten);
   assert.deepEqual(read("partitioning: mod / partitions: 10").names, ten);
 });
 
 test("a ring keeps the names that its tokens come from", () => {
-  assert.equal(parse("v=1&s=more-partitions&nodes=5&scheme=ring").scenario.now.nodes[4].name, "n5");
+  assert.equal(parse("v=2&s=more-partitions&nodes=5&scheme=ring").scenario.now.nodes[4].name, "n5");
 });
 
 test("with hash mod N, the partitions are the nodes", () => {
@@ -62,10 +62,10 @@ test("nodes win over partitions, with a warning", () => {
 });
 
 test("an address ignores its partitions with hash mod N, and so does its text", () => {
-  for (const address of ["v=1&s=more-partitions&parts=10", "v=1&s=blank&scheme=mod&parts=7&parts0=5"]) {
+  for (const address of ["v=2&s=more-partitions&parts=10", "v=2&s=blank&scheme=mod&parts=7&parts0=5"]) {
     assert.deepEqual(parse(fromText(toText(address)).address).scenario, parse(address).scenario);
   }
-  assert.equal(parse("v=1&s=more-partitions&parts=10").scenario.now.nodes.length, 4);
+  assert.equal(parse("v=2&s=more-partitions&parts=10").scenario.now.nodes.length, 4);
 });
 
 test("a number alone in a rack is a count, with a warning among ids", () => {
@@ -113,7 +113,7 @@ test("RandomPartitioner's ring ends at 2^127", () => {
   assert.match(half.address, new RegExp(`hash=random-partitioner.*n2\\.${2n ** 126n}`));
   assert.match(explain(half.address).headline, /Every node owns 50%/);
   const tokens = [0n, 1n, 2n, 3n].map((at) => `n${at + 1n}.${at * 2n ** 125n}`).join("_");
-  assert.match(explain(`v=1&s=blank&nodes=4&hash=random-partitioner&tokens=${tokens}`).headline, /Every node owns 25%/);
+  assert.match(explain(`v=2&s=blank&nodes=4&hash=random-partitioner&tokens=${tokens}`).headline, /Every node owns 25%/);
   assert.match(explain(half.address.replace("random-partitioner", "md5")).headline, /75%/);
   assert.equal(fromText(`partitioner: RandomPartitioner\ntokens of n1: ${2n ** 127n + 1n}`).errors.length, 1);
 });

@@ -43,7 +43,7 @@ const SIMPLE = {
 };
 
 test("each value of picture draws its own subject", () => {
-  const [, names] = /type PictureName = (.*);/.exec(readFileSync(new URL("quorate.d.ts", DIST), "utf8"));
+  const [, names] = /type PictureName = (.*);/.exec(readFileSync(new URL("module/quorate.d.ts", DIST), "utf8"));
   assert.deepEqual(JSON.parse(`[${names.replaceAll("|", ",")}]`).sort(), [...Object.keys(PICTURES), "auto", "ring", "shown"].sort());
   const drawn = Object.entries(PICTURES).map(([picture, [address, words]]) => {
     const svg = quorate.render(address, { picture });

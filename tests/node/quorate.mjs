@@ -2,8 +2,8 @@
 import { readFile } from "node:fs/promises";
 import { DIST } from "./dist.mjs";
 
-export const quorate = await import(new URL("quorate.js", DIST));
-const { memory } = await quorate.default({ module_or_path: await readFile(new URL("quorate_bg.wasm", DIST)) });
+export const quorate = await import(new URL("module/quorate.js", DIST));
+const { memory } = await quorate.default({ module_or_path: await readFile(new URL("module/quorate_bg.wasm", DIST)) });
 
 /** The module's memory in bytes. It never shrinks. */
 export const memoryTaken = () => memory.buffer.byteLength;

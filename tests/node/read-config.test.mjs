@@ -1,4 +1,4 @@
-// `readConfig` reads configuration as the page "Real systems" does.
+// `readConfig` reads configuration files.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { quorate, thrown } from "./quorate.mjs";
@@ -32,7 +32,7 @@ test("the run has the deployment's size, version and failover", () => {
 
 test("a text that starts only a system that we don't read has nothing to run", () => {
   const { address, used, problems, assumed } = readConfig("services:\n  a: {image: cockroachdb/cockroach}");
-  assert.deepEqual([address, used, assumed, problems.map(({ line }) => line)], ["v=1&s=blank", [], [], [2]]);
+  assert.deepEqual([address, used, assumed, problems.map(({ line }) => line)], ["v=2&s=blank", [], [], [2]]);
   assert.match(problems[0].message, /This is CockroachDB.*“system: cockroachdb”/);
 });
 

@@ -155,7 +155,7 @@ test("a figure without a drawing shows its content until a press or a command", 
 
 test("the parts of each view are asked for before the program has arrived, and only once", async (t) => {
   const examples = ["any", "ask-first", "milk", "duel", "many-groups", "clock-jump", "blocked", "cascade", "fifth-node", "orders", "discord", "five", "pbs-ssd", "cassandra-racks"];
-  const figures = examples.map((example) => htmlOf(`v=1&s=${example}`, "loading=eager"));
+  const figures = examples.map((example) => htmlOf(`v=2&s=${example}`, "loading=eager"));
   for (const figure of [...figures, htmlOf(STORY, "loading=eager controls='crash time'"), htmlOf("nodes: A, B", "loading=eager")]) {
     let go;
     const { page, files, live } = await open(t, figure, { faults: { "playground_bg.wasm": (_, send) => (go = send) } });
@@ -170,7 +170,7 @@ test("the parts of each view are asked for before the program has arrived, and o
 });
 
 test("a published post may name its parts with folders, and parts that are gone", async (t) => {
-  const figure = '<quorate-sim id="f" loading="eager" scenario="v=1&s=crash-modes" data-parts="alone/gone alone/widget_timeline constructor"></quorate-sim>';
+  const figure = '<quorate-sim id="f" loading="eager" scenario="v=2&s=crash-modes" data-parts="alone/gone alone/widget_timeline constructor"></quorate-sim>';
   const { page, live } = await open(t, figure);
   await live();
   const early = await page.evaluate("[...document.querySelectorAll('[rel=preload]')].map((link) => new URL(link.href).pathname.slice(1))");
@@ -181,7 +181,7 @@ test("a live figure whose next view can't be downloaded has a small button", asy
   const file = TIMELINE_FILE, faults = { [file]: (response) => response.destroy() };
   const { page, button, live } = await open(t, htmlOf("example: quarter", "id=f"), { faults });
   await live();
-  await page.evaluate("f.scenario = 'v=1&s=crash-modes'");
+  await page.evaluate("f.scenario = 'v=2&s=crash-modes'");
   await page.waitForFunction("told.includes('network')");
   const { width, height } = await button("Try again").boundingBox();
   assert.ok(width < 150 && height < 48, `${width} × ${height}`);

@@ -15,7 +15,7 @@ const text = (path) => readFile(new URL(path, import.meta.url), "utf8");
 const json = async (path) => JSON.parse(await text(path));
 const finder = new Finder(await json("../../dist/search.json"));
 const canonical = (address) => address.startsWith("play/") ? quorate.parse(address.slice(5)).address : address;
-const pageOf = ({ address, page }) => canonical(page ?? address).replace(/&model=\d/, "");
+const pageOf = ({ address, page }) => canonical(page ?? address);
 const scenarioOf = (question) => finder.find(question).entries.find(({ kind }) => kind === "Your scenario");
 const idOf = ({ address }) => new URLSearchParams(address).get("s");
 const examples = (question) => finder.examples(question).entries.map(idOf);
@@ -51,7 +51,7 @@ test("a disk that a replication slot fills leads to the runbook on lag", () => {
 
 test("words that no page has change nothing", () => {
   const best = (words) => finder.find(words).entries[0].address;
-  assert.equal(best("figure 8"), "play/#v=1&s=figure-8");
+  assert.equal(best("figure 8"), "play/#v=2&s=figure-8");
   assert.equal(best("please xyzzy, could somebody figure 8"), best("figure 8"));
 });
 
@@ -150,7 +150,7 @@ test("a line ends after a sentence, or else after a word", () => {
 
 test("a result names its system, and a step has the title of its page", () => {
   const at = (address) => shown(finder.entries.find((entry) => entry.address.startsWith(address)));
-  assert.equal(at("systems/#sys=kafka&what=offline").title, "Apache Kafka: The last in-sync replica dies");
+  assert.equal(shown(finder.entries.find(({ title }) => title === "The last in-sync replica dies")).title, "Apache Kafka: The last in-sync replica dies");
   const { title, text } = at("runbooks/resharding/#problem-the-lag");
   assert.equal(title, "A partition has to be split or moved");
   assert.match(text, /^Problem: the lag doesn['’]t shrink\. More/);
@@ -158,8 +158,8 @@ test("a result names its system, and a step has the title of its page", () => {
 
 test("a shared incident opens for the system that the question names", () => {
   const shared = (question) => finder.find(question).entries.find(({ suits }) => suits)?.address;
-  assert.match(shared("mysql: what happens when the primary goes down"), /sys=mysql&what=crash/);
-  assert.match(shared("redis cluster: what happens when one replica goes down"), /sys=redis-cluster&what=follower/);
+  assert.match(shared("mysql: what happens when the primary goes down"), /&sys=mysql&.*\.crash\.n1/);
+  assert.match(shared("redis cluster: what happens when one replica goes down"), /&sys=redis-cluster&.*\.n3/);
   assert.equal(shared("what happens when the primary goes down"), undefined);
 });
 

@@ -67,7 +67,7 @@ test("run links to the playground only of the site that it is given", () => {
   const { address, link, whatIfs: [cure] } = json("--address", "https://example.org/q");
   assert.deepEqual([link, cure.link], [address, cure.address].map((it) => `https://example.org/q/play/#${it.replace("#", "")}`));
   assert.equal(JSON.parse(command(["run", link, "--json"]).stdout).address, address);
-  const { stdout } = command(["run", "-", "--address", "https://example.org/q/play/#v=1"], texts[0]);
+  const { stdout } = command(["run", "-", "--address", "https://example.org/q/play/#v=2"], texts[0]);
   assert.ok(stdout.endsWith(`Link\n  ${link}\n`) && stdout.includes(`    ${cure.link}\n`));
   assert.equal(json().link, undefined);
   for (const site of ["example.org", "localhost:8080", ""]) assert.match(json("--address", site).error, /^--address takes the URL/);

@@ -6,12 +6,12 @@ import { quorate, thrown } from "./quorate.mjs";
 const { assign, breakers, levels, parse, place, render, survive } = quorate;
 
 const ADDRESSES = [
-  "v=1&s=ring&nodes=6&racks=3&vnodes=4&rf=3&isr=2",
-  "v=1&s=ring&nodes=8&racks=2&dcs=2&vnodes=2&place=nts&rf=d1.2_d2.1",
-  "v=1&s=ring&nodes=6&racks=1&dcs=2&vnodes=3&place=nts2&rf=2&down=n1-d2",
-  "v=1&s=ring&nodes=7&racks=3&place=kafka&parts=12&rf=3&isr=2&seed=9&show=ring",
-  "v=1&s=ring&nodes=5&racks=2&place=spread&parts=9&rf=3",
-  "v=1&s=ring&nodes=d1.r1.n1_d1.r2.n2_d2.r3.n3_d2.r3.n4_d2.r4.n5&assign=p1.n1.n2.n4_p2.n5_p3.n2.n3_p4.n3.n4.n5.n1",
+  "v=2&s=ring&nodes=6&racks=3&vnodes=4&rf=3&isr=2",
+  "v=2&s=ring&nodes=8&racks=2&dcs=2&vnodes=2&place=nts&rf=d1.2_d2.1",
+  "v=2&s=ring&nodes=6&racks=1&dcs=2&vnodes=3&place=nts2&rf=2&down=n1-d2",
+  "v=2&s=ring&nodes=7&racks=3&place=kafka&parts=12&rf=3&isr=2&seed=9&show=ring",
+  "v=2&s=ring&nodes=5&racks=2&place=spread&parts=9&rf=3",
+  "v=2&s=ring&nodes=d1.r1.n1_d1.r2.n2_d2.r3.n3_d2.r3.n4_d2.r4.n5&assign=p1.n1.n2.n4_p2.n5_p3.n2.n3_p4.n3.n4.n5.n1",
 ];
 
 /** All subsets of a list, or only those with `size` elements. */
@@ -170,8 +170,8 @@ test("breakers is about one node and writes at QUORUM by default, and estimates 
   const defaults = { level: "quorum", op: "write", unit: "node", size: 1 };
   assert.deepEqual(breakers(address), breakers(address, defaults));
   assert.deepEqual(breakers(address, { level: "three" }).smallest, ["n1"]);
-  assert.deepEqual(breakers("v=1&s=ring&nodes=2&rf=2", { level: "three" }), { count: 2, total: 2, smallest: [] });
-  const many = "v=1&s=ring&nodes=100&vnodes=4&rf=3";
+  assert.deepEqual(breakers("v=2&s=ring&nodes=2&rf=2", { level: "three" }), { count: 2, total: 2, smallest: [] });
+  const many = "v=2&s=ring&nodes=100&vnodes=4&rf=3";
   const { count, total, estimate } = breakers(many, { level: "one", size: 20 });
   assert.equal(count, null);
   assert.equal(total, "535983370403809682970");
@@ -179,7 +179,7 @@ test("breakers is about one node and writes at QUORUM by default, and estimates 
   assert.ok(estimate.hits <= estimate.samples && estimate.high - estimate.low < 0.03);
   const share = estimate.hits / estimate.samples;
   assert.ok(estimate.low <= share && share <= estimate.high);
-  assert.equal(breakers("v=1&s=ring&nodes=900&vnodes=1", { size: 450 }).total, null, "more than 2^128");
+  assert.equal(breakers("v=2&s=ring&nodes=900&vnodes=1", { size: 450 }).total, null, "more than 2^128");
 });
 
 /** The data centre of each replica, if `copies` has the number of replicas per data centre. */
@@ -256,7 +256,7 @@ test("reads at ALL see writes at QUORUM", () => {
 });
 
 test("with a replica in each of three zones, one zone can fail; if placement ignores zones, it can't", () => {
-  const zones = (placement) => `v=1&s=cassandra-16&nodes=9&nodes0=9&racks=3&rf=3&place=${placement}`;
+  const zones = (placement) => `v=2&s=cassandra-16&nodes=9&nodes0=9&racks=3&rf=3&place=${placement}`;
   for (const zone of ["r1", "r2", "r3"]) {
     const aware = survive(zones("nts"), { down: [zone] });
     const quorum = aware.levels.find((held) => held.level === "quorum");
@@ -301,7 +301,7 @@ test("render draws racks even if the address shows another view", () => {
 
 test("parse returns placements, racks, failures and the cluster to compare", () => {
   const { scenario, errors } = parse(
-    "v=1&s=ring&nodes=g2.d1.r1.n1_g2.d1.r2.n2&place=kafka&parts=5&rf=2&isr=2&seed=7&down=r1&place2=kraft&level=local-quorum.d1&names=r1.Oslo",
+    "v=2&s=ring&nodes=g2.d1.r1.n1_g2.d1.r2.n2&place=kafka&parts=5&rf=2&isr=2&seed=7&down=r1&place2=kraft&level=local-quorum.d1&names=r1.Oslo",
   );
   assert.deepEqual(errors, []);
   const { now, compare } = scenario;
@@ -318,8 +318,8 @@ test("parse returns placements, racks, failures and the cluster to compare", () 
     { id: "r2", name: "r2", dc: "d1", region: "g2" },
   ]);
   assert.deepEqual(now.nodes.map((node) => [node.region, node.down]), [["g2", true], ["g2", false]]);
-  assert.deepEqual(parse("v=1&s=ring&nodes=4&dcs=2&place=nts&rf=d1.1_d2.2").scenario.now.rf, { d1: 1, d2: 2 });
-  assert.equal(parse("v=1").scenario.compare, null);
+  assert.deepEqual(parse("v=2&s=ring&nodes=4&dcs=2&place=nts&rf=d1.1_d2.2").scenario.now.rf, { d1: 1, d2: 2 });
+  assert.equal(parse("v=2").scenario.compare, null);
 });
 
 test("impossible options are refused with a reason", () => {
@@ -337,7 +337,7 @@ test("impossible options are refused with a reason", () => {
   refused(() => survive(address, { off: [] }), "unknown-option", "off", /down/);
   refused(() => survive(7), "type", "address", /not a string/);
   refused(() => survive("x".repeat(300000)), "limit", "address", /longer than/);
-  refused(() => survive("v=1&s=ring&nodes=3&place=kafka&parts=3&rf=4"), "conflict", "address", /4 copies but only 3 nodes/);
+  refused(() => survive("v=2&s=ring&nodes=3&place=kafka&parts=3&rf=4"), "conflict", "address", /4 copies but only 3 nodes/);
   refused(() => breakers(address, { level: "any", op: "read" }), "conflict", "level", /refused/, "one");
   refused(() => breakers(address, { size: 7 }), "range", "size", /must be between|such as 6/, "6");
   refused(() => breakers(address, { size: 0 }), "range", "size", /must be between|such as 1/, "1");

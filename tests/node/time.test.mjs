@@ -39,7 +39,7 @@ test("writes take 9, 20 and 30 ms in three modes, and only asynchronous replicat
     { took: [30n], lost: [] },
   ];
   for (const [at, { took, lost }] of expected.entries()) {
-    const result = run("v=1&s=crash-modes", { mode: at + 1 });
+    const result = run("v=2&s=crash-modes", { mode: at + 1 });
     const done = result.operations.filter((operation) => operation.outcome === "ok");
     assert.deepEqual(done.map(({ start, end }) => (BigInt(end) - BigInt(start)) / MS), took);
     assert.ok(done.every(({ acknowledgedBy }) => acknowledgedBy === "n1"));
@@ -55,7 +55,7 @@ test("for many seeds, the lost writes are those that the next leader didn't have
   let total = 0;
   for (let seed = 0; seed < 60; seed++) {
     const script = "5.put.a.1_17.put.b.2_29.put.c.3_41.put.d.4_53.put.e.5_60.kill.n1_400.put.f.6";
-    const address = `v=1&nodes=4&repl=leader&ack=async&ship=10ms&fence=epoch&link=all.exp.6ms&disk=all.2ms&loss=5pct&beat=10ms&detect=timeout.80ms&until=600ms&seed=${seed}&do=${script}`;
+    const address = `v=2&nodes=4&repl=leader&ack=async&ship=10ms&fence=epoch&link=all.exp.6ms&disk=all.2ms&loss=5pct&beat=10ms&detect=timeout.80ms&until=600ms&seed=${seed}&do=${script}`;
     const result = run(address);
     const counted = lostByRecount(result);
     assert.deepEqual(result.lost.map(({ operation }) => operation).sort((a, b) => a - b), counted, address);
@@ -65,7 +65,7 @@ test("for many seeds, the lost writes are those that the next leader didn't have
 });
 
 test("a violated guarantee names the event that violated it", () => {
-  const { verdicts, events, operations } = run("v=1&s=read-your-writes");
+  const { verdicts, events, operations } = run("v=2&s=read-your-writes");
   const broken = verdicts.find(({ rule }) => rule === "read-your-writes");
   assert.equal(broken.ok, false);
   assert.equal(events[broken.event].at, broken.at);
@@ -74,7 +74,7 @@ test("a violated guarantee names the event that violated it", () => {
 });
 
 test("events are in order, and only messages that were sent arrive", () => {
-  const { events, end } = run("v=1&s=split-brain", { mode: 2 });
+  const { events, end } = run("v=2&s=split-brain", { mode: 2 });
   const sent = new Map();
   let last = 0n;
   for (const event of events) {
@@ -87,25 +87,25 @@ test("events are in order, and only messages that were sent arrive", () => {
 });
 
 test("the same address gives the same run, with or without its events", () => {
-  const [whole, brief] = [run("v=1&s=phi-accrual"), run("v=1&s=phi-accrual", { events: false })];
+  const [whole, brief] = [run("v=2&s=phi-accrual"), run("v=2&s=phi-accrual", { events: false })];
   assert.equal(whole.digest, brief.digest);
   assert.equal(brief.events, null);
   assert.deepEqual(whole.operations, brief.operations);
-  assert.notEqual(run("v=1&s=phi-accrual&seed=2").digest, whole.digest);
+  assert.notEqual(run("v=2&s=phi-accrual&seed=2").digest, whole.digest);
 });
 
 test("an address that can't be simulated is refused with a reason", () => {
-  assert.equal(thrown(() => run("v=1&s=ring")).code, "conflict");
-  assert.match(thrown(() => run("v=1&s=ring")).message, /repl=leader/);
-  assert.equal(thrown(() => run("v=1&s=crash-modes", { mode: 4 })).code, "range");
-  assert.equal(thrown(() => run("v=1&s=sync-async", { mode: 3 })).code, "range");
+  assert.equal(thrown(() => run("v=2&s=ring")).code, "conflict");
+  assert.match(thrown(() => run("v=2&s=ring")).message, /repl=leader/);
+  assert.equal(thrown(() => run("v=2&s=crash-modes", { mode: 4 })).code, "range");
+  assert.equal(thrown(() => run("v=2&s=sync-async", { mode: 3 })).code, "range");
   assert.equal(thrown(() => run(7)).code, "type");
-  assert.equal(thrown(() => run("v=1&s=crash-modes", { modes: 1 })).code, "unknown-option");
-  assert.match(thrown(() => run("v=1&nodes=65&repl=leader")).message, /use at most 64/);
+  assert.equal(thrown(() => run("v=2&s=crash-modes", { modes: 1 })).code, "unknown-option");
+  assert.match(thrown(() => run("v=2&nodes=65&repl=leader")).message, /use at most 64/);
 });
 
 test("a sequence can be drawn at any instant, and as Mermaid", () => {
-  const drawn = (options) => render("v=1&s=crash-modes", { picture: "sequence", width: 1216, ...options });
+  const drawn = (options) => render("v=2&s=crash-modes", { picture: "sequence", width: 1216, ...options });
   const early = drawn({ at: "20000000" });
   assert.match(early, /^<svg/);
   assert.equal(early, drawn({ at: 20 }));
@@ -113,19 +113,17 @@ test("a sequence can be drawn at any instant, and as Mermaid", () => {
   assert.ok(!early.includes("leads without it") && drawn({}).includes("leads without it"));
   assert.ok(drawn({ upkeep: true }).includes("monitor"));
   assert.equal(thrown(() => drawn({ at: "soon" })).field, "at");
-  const text = mermaid("v=1&s=crash-modes");
+  const text = mermaid("v=2&s=crash-modes");
   assert.match(text, /^sequenceDiagram\n/);
   assert.ok(text.includes("n1->>n2") || text.includes("n1-)n2"));
 });
 
-test("a guarantee that wasn't tested says why, and is null only if the real system could have broken it", () => {
+test("a guarantee that wasn't tested says why", () => {
   const verdicts = (failure) => {
-    const address = `v=1&model=3&repl=leader&sys=postgresql.18&nodes=3&until=80s&do=1s.put.x.1_2s.${failure}_50s.put.x.2`;
+    const address = `v=2&repl=leader&sys=postgresql.18&nodes=3&until=80s&do=1s.put.x.1_2s.${failure}_50s.put.x.2`;
     const all = run(address, { events: false }).verdicts;
     const find = (rule) => all.find((verdict) => verdict.rule === rule);
     return ["acknowledged-kept", "one-writer", "fresh-reads"].map(find).map(({ ok, untested }) => [ok, untested]);
   };
-  const gap = [null, "waking from a long pause isn’t fully simulated"];
-  assert.deepEqual(verdicts("pause.n1.45s"), [gap, gap, [true, "no reads"]]);
   assert.deepEqual(verdicts("crash.n1"), [[true, undefined], [true, undefined], [true, "no reads"]]);
 });

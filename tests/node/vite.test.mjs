@@ -19,7 +19,7 @@ test("a block becomes a picture and then a live figure, which the text drives", 
   await page.press("document.querySelector('[data-set]')");
   await page.wait("document.querySelector('quorate-value').textContent === '0'");
   await says(page, "#ring", /D joined/);
-  assert.equal(await page.js("document.title"), "v=1&s=quarter");
+  assert.equal(await page.js("document.title"), "v=2&s=quarter");
   assert.equal(await page.js(inside("#ring", ".open")), null, "this site has no playground to open");
   assert.match(await page.js("document.querySelector('#ring').toSVG()"), /^<svg/);
 });

@@ -1,7 +1,7 @@
 // Leads the words of an alert or an error message to a run that shows that state. Messages that a case declares with `asks` need no row here.
 import { familiesIn } from "./systems.js";
 
-const RACKS = "play/#v=1&s=blank&scheme=slots&model=5&show=racks";
+const RACKS = "play/#v=2&s=blank&scheme=slots&show=racks";
 const ELASTICSEARCH = `${RACKS}&sys=elasticsearch.9&place=awareness&parts=3&level=one`;
 
 /**
@@ -31,13 +31,13 @@ export const ALARMS = [
     family: "elasticsearch", pattern: /\b(master|cluster.?manager).?not.?discovered|\bno_master_block/,
     title: "Elasticsearch has no master",
     text: "Two of three nodes are down. The last one can’t win an election alone.",
-    address: "play/#v=1&s=blank&sys=elasticsearch.9&model=5&timeout=30s&elected-master=on&do=1s.kill.n2_1s.kill.n1_20s.put.x.1&until=83s&show=time",
+    address: "play/#v=2&s=blank&sys=elasticsearch.9&timeout=30s&elected-master=on&do=1s.kill.n2_1s.kill.n1_20s.put.x.1&until=83s&show=time",
   },
   {
     family: "kafka", pattern: /\bunder.?min.?isr/,
     title: "Kafka is under min ISR",
     text: "Too few replicas are in sync. Those partitions refuse writes with acks=all.",
-    address: "play/#v=1&s=kafka-racks",
+    address: "play/#v=2&s=kafka-racks",
   },
   {
     family: "kafka", pattern: /\bunder.?replicat|\burps?\b/,
@@ -67,19 +67,19 @@ export const ALARMS = [
     family: "redis", pattern: /\b[so]down\b|\bswitch-master\b|\breadonly\b.*\b(replica|slave)\b/,
     title: "Sentinel replaces a master",
     text: "The master is cut off. Sentinel promotes a replica, and later demotes the old master.",
-    address: "systems/#sys=redis&what=isolated&model=5",
+    address: "play/#v=2&s=blank&sys=redis.8-0&seed=7&clients=2&do=1s.put.x.1.c1_5s.split.n1-c1.n2-n3-c2_45s.put.x.2.c1_46s.put.y.3.c2_60s.heal_80s.get.x.c1_81s.get.y.c1&until=90s&show=time&title=The-20leader-20is-20cut-20off-2C-20and-20clients-20keep-20writing-20to-20it&timeout=5s",
   },
   {
     family: "galera", pattern: /\bnon.?prim(ary)?\b|\bnot yet prepared node\b/,
     title: "Galera is non-Primary",
     text: "The node reaches no majority. So it refuses requests.",
-    address: "play/#v=1&s=blank&sys=galera.4&model=5&timeout=60s&do=1s.kill.n2_1s.kill.n3_20s.put.x.1&until=22s&show=leaders",
+    address: "play/#v=2&s=blank&sys=galera.4&timeout=60s&do=1s.kill.n2_1s.kill.n3_20s.put.x.1&until=22s&show=leaders",
   },
   {
     family: "mongodb", pattern: /\bnot.?writable.?primary|^not.?master$|\bnotmaster/,
     title: "MongoDB answers NotWritablePrimary",
     text: "The primary is cut off, and steps down. Then it refuses writes.",
-    address: "systems/#sys=mongodb&what=isolated&model=5",
+    address: "play/#v=2&s=blank&sys=mongodb.8-0&set=w.1&seed=7&retry=1.100ms&clients=2&do=1s.put.x.1_5s.split.n1-c1.n2-n3-c2_7s.put.x.2.c1_20s.put.x.3.c1_30s.put.y.4.c2_40s.heal_50s.get.x.c1&until=60s&show=time&title=The-20leader-20is-20cut-20off-2C-20with-20w-3A-201&timeout=5s",
   },
   {
     family: "postgresql", pattern: /\bhealthiest\b|\bmaximum.lag.on.failover/,

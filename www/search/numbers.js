@@ -236,5 +236,5 @@ export function scenarioOf(question, systems) {
   const fields = Object.entries(offer.fields).filter(([, value]) => value).map(([key, value]) => `${key}=${value}`);
   const assumed = list(...offer.assumed);
   const text = `${assumed && `Assumed: ${assumed}. `}Open it, and change anything.`;
-  return { kind: "Your scenario", title: offer.title, text, address: `play/#v=1&${fields.join("&")}` };
+  return { kind: "Your scenario", title: offer.title, text, address: `play/#v=2&${fields.join("&")}` };
 }

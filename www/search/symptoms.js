@@ -88,6 +88,6 @@ export function symptomOf(words, systems) {
     kind: "What can go wrong?",
     title: `${setup.name}: ${symptom[1]}`,
     text: `${basis} See how few failures it takes, and which setting prevents it.`,
-    address: `systems/#v=1&s=blank&${fields.join("&")}`,
+    address: `systems/#v=2&s=blank&${fields.join("&")}`,
   };
 }

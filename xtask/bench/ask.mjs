@@ -4,8 +4,8 @@ import { readFile, readdir } from "node:fs/promises";
 import { pathToFileURL } from "node:url";
 
 const site = pathToFileURL(`${process.argv[2]}/`);
-const { default: init, ask } = await import(new URL("quorate.js", site).href);
-await init({ module_or_path: await readFile(new URL("quorate_bg.wasm", site)) });
+const { default: init, ask } = await import(new URL("module/quorate.js", site).href);
+await init({ module_or_path: await readFile(new URL("module/quorate_bg.wasm", site)) });
 
 /**
  * @template T

@@ -11,12 +11,12 @@ const Metadata = require("cassandra-driver/lib/metadata");
 const { defaultOptions } = require("cassandra-driver/lib/client-options");
 
 const site = pathToFileURL(`${process.argv[2]}/`);
-const { default: init, assign, breakers, survive } = await import(new URL("quorate.js", site));
-await init({ module_or_path: await readFile(new URL("quorate_bg.wasm", site)) });
+const { default: init, assign, breakers, survive } = await import(new URL("module/quorate.js", site));
+await init({ module_or_path: await readFile(new URL("module/quorate_bg.wasm", site)) });
 
 const STRATEGY = "org.apache.cassandra.locator.NetworkTopologyStrategy";
 const MAJORITY = 2;
-const address = (nodes) => `v=1&s=three-hundred&nodes=${nodes}&racks=10&down=none&down0=none`;
+const address = (nodes) => `v=2&s=three-hundred&nodes=${nodes}&racks=10&down=none&down0=none`;
 const rackOf = (number) => `r${(number % 10) + 1}`;
 /** The nodes of that address, as options of the module. */
 const nodesOf = (count, mark = "") =>

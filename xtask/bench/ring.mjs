@@ -10,8 +10,8 @@ const HashRing = require("hashring");
 const ConsistentHash = require("consistent-hash");
 
 const site = pathToFileURL(`${process.argv[2]}/`);
-const { default: init, buildRing, owners, movement } = await import(new URL("quorate.js", site));
-await init({ module_or_path: await readFile(new URL("quorate_bg.wasm", site)) });
+const { default: init, buildRing, owners, movement } = await import(new URL("module/quorate.js", site));
+await init({ module_or_path: await readFile(new URL("module/quorate_bg.wasm", site)) });
 
 const NODES = [10, 100, 1000];
 const TOKENS = 256;

@@ -5,7 +5,7 @@ import { pathToFileURL } from "node:url";
 import { contest } from "./plain_staleness.mjs";
 
 const site = pathToFileURL(`${process.argv[2]}/`);
-const { default: init, staleness } = await import(new URL("quorate.js", site));
-await init({ module_or_path: await readFile(new URL("quorate_bg.wasm", site)) });
+const { default: init, staleness } = await import(new URL("module/quorate.js", site));
+await init({ module_or_path: await readFile(new URL("module/quorate_bg.wasm", site)) });
 
 console.log(contest(staleness));

@@ -10,7 +10,7 @@ const read = (/** @type {string} */ file) => readFileSync(join(site, file));
 /** `quorate/element` is embed.js with a literal URL for each file, because bundlers only follow those. */
 function element() {
   const needed = filesForWidgets(site).filter((file) => /\.wasm$|^playground\.js$|^figure\.css$/.test(file));
-  const rows = [...needed, "quorate.js", "quorate_bg.wasm"].map((file) => `  "${file}": new URL("./${file}", import.meta.url),\n`);
+  const rows = [...needed, "module/quorate.js", "module/quorate_bg.wasm"].map((file) => `  "${file}": new URL("./${file}", import.meta.url),\n`);
   const locate = `const FILES = {\n${rows.join("")}};\nconst locate = (name) => FILES[name];`;
   return replaced(withoutPlayground(read("embed.js").toString()), /^const locate ?=.*$/m, locate);
 }

@@ -239,7 +239,6 @@ fn fingerprint(request: Request<'_>) -> Outcome<String> {
         .map(|file| root().join(file)),
     );
     files.extend(module::files());
-    files.push(module::deprecated_types());
     files.extend(tools()?.iter().map(|tool| wasm("release", tool)));
     for folder in ["www", "site", "cases", "docs", "xtask/src", "xtask/node"] {
         files.extend(files_under(&root().join(folder))?);

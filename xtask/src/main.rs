@@ -6,7 +6,7 @@ use xtask::failure::{Failure, Outcome};
 use xtask::setup::For;
 use xtask::{bench, bless, build, check, lab, picture, serve, setup, swarm};
 
-/// One table both runs the commands and prints the help, so the step `compat` can trust the help.
+/// One table both runs the commands and prints the help.
 struct Command {
     name: &'static str,
     arguments: &'static str,

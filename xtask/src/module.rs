@@ -14,28 +14,10 @@ pub fn files() -> [PathBuf; 5] {
         .map(|file| root().join(file))
 }
 
-/// Types that earlier releases declared, and that no Rust type generates.
-pub fn deprecated_types() -> PathBuf {
-    root().join("js/deprecated.d.ts")
-}
-
-/// Adds the hand-written files and types to the package. Also copies both modules to the site's root, where other sites can
-/// import them.
+/// Adds the hand-written files to the package.
 pub fn publish(site: &Path) -> Outcome {
     let package = site.join(FOLDER);
     files().iter().try_for_each(|file| copy(file, &package.join(file.file_name().unwrap_or_default())))?;
     let for_keys = read(&package.join("node.js"))?.replace("quorate.js", "quorate-keys.js");
-    write(&package.join("node-keys.js"), for_keys.replace("quorate_bg", "quorate-keys_bg"))?;
-    let types = package.join("quorate.d.ts");
-    write(&types, format!("{}\n{}", read(&types)?, read(&deprecated_types())?))?;
-    [
-        "quorate.js",
-        "quorate_bg.wasm",
-        "quorate.d.ts",
-        "quorate-keys.js",
-        "quorate-keys_bg.wasm",
-        "quorate-keys.d.ts",
-    ]
-    .iter()
-    .try_for_each(|file| copy(&package.join(file), &site.join(file)))
+    write(&package.join("node-keys.js"), for_keys.replace("quorate_bg", "quorate-keys_bg"))
 }

@@ -213,7 +213,7 @@ fn longest_wait_ns(setup: &Scenario) -> u64 {
     let waits: Vec<u64> = match setup.experiment().traits().family {
         Family::Leaderless => [mode.quorum.sync_ns, mode.quorum.gossip.map_or(0, |_| GOSSIP_NS)].into(),
         Family::MultiLeader => {
-            let members = setup.has_primary_component(mode).then_some(MEMBERS_NS);
+            let members = mode.has_primary_component().then_some(MEMBERS_NS);
             patience_ns(leader).chain([mode.multi.exchange_ns]).chain(members).collect()
         }
         Family::Raft => [ELECTION_ROUNDS * election.timeout_ns[1], 2 * election.lease_ns].into(),

@@ -4,7 +4,7 @@ use crate::Symptom;
 use alloc::{string::String, vec, vec::Vec};
 use quorate_model::{
     real_systems::{SystemConfig, refusal},
-    scenario::{Asking, Edit, Family, Rule, SETTINGS, Scenario, key},
+    scenario::{Edit, Family, Rule, SETTINGS, Scenario, key},
     search::rule_values,
     util::OrderBy,
 };

@@ -11,7 +11,7 @@
 //! use quorate_ask::{Budget, Study, Symptom};
 //! use quorate_model::{results::Engine, scenario::parse, util::at_once};
 //!
-//! let setup = parse("v=1&s=blank&repl=leader&model=3&show=time").scenario;
+//! let setup = parse("v=2&s=blank&repl=leader&show=time").scenario;
 //! let study = Study::new(&setup, Engine::of(&setup))?;
 //! let answer = at_once(async |pace| study.answer(Symptom::LostWrite, Budget::Any, pace).await);
 //! assert_eq!(answer.needs(), Some(Budget::OneCrash));

@@ -7,7 +7,7 @@ use crate::{
 };
 use alloc::{boxed::Box, format, string::String, vec::Vec};
 use quorate_model::{
-    scenario::{Asking, Edit, Scenario, Text, Verb, key},
+    scenario::{Edit, Scenario, Text, Verb, key},
     util::{Pace, Task},
 };
 

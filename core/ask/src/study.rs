@@ -14,7 +14,7 @@ use quorate_model::{
     protocol::leader_follower::{Fence, ReadConcern, Waits},
     real_systems::{Footing, Grounds},
     results::{Engine, Runner},
-    scenario::{Asking, Family, Scenario, key},
+    scenario::{Family, Scenario, key},
     util::{Pace, Task},
 };
 

@@ -137,7 +137,7 @@ impl Challenge {
         let has_requests = experiment.script_lines().iter().any(|line| line.verb.request_options().is_some());
         let is_played = has_requests && experiment.traits().is_simulated();
         ((is_played && !terms.allows_faults()).then_some(Condition::Answered).into_iter())
-            .chain((0..self.start.expected().len()).map(Condition::Expected))
+            .chain((0..self.start.expectations().len()).map(Condition::Expected))
             .chain((0..terms.prices.len()).map(Condition::Price))
             .chain((0..terms.drills.len()).map(Condition::Drill))
             .chain((0..terms.attacks.len()).map(Condition::Attack))

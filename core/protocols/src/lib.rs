@@ -10,7 +10,6 @@ pub mod clocks;
 pub mod failure_detector;
 pub mod pbs;
 pub mod protocol;
-pub mod released;
 pub mod sim;
 pub mod transactions;
 

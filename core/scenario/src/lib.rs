@@ -7,8 +7,8 @@
 
 extern crate alloc;
 
+pub mod migrate;
 pub mod real_systems;
-pub mod released;
 pub mod scenario;
 
 use quorate_history::{consistency, metrics, storage, trace};

@@ -4,7 +4,7 @@
 //! use quorate_causes::causes::{self, FactKind};
 //! use quorate_model::{scenario::parse, util::at_once};
 //!
-//! let scenario = parse("v=1&s=crash-modes&modes=1").scenario;
+//! let scenario = parse("v=2&s=crash-modes&modes=1").scenario;
 //! let findings = at_once(async |pace| causes::investigate(&quorate_story::REPLICATED, &scenario, None, pace).await);
 //! assert_eq!(findings.claims[0].fact.kind, FactKind::Lost);
 //! assert!(!findings.claims[0].scenario.address().contains("kill"));

@@ -5,12 +5,8 @@ use crate::{
     followed::{answer, ending, sending},
 };
 use alloc::{string::String, vec, vec::Vec};
-use quorate_causes::causes::{Suspect, SuspectKind};
-use quorate_model::{
-    scenario::{Scenario, Verb},
-    trace::Moment,
-    util::OrderBy,
-};
+use quorate_causes::causes::SuspectKind;
+use quorate_model::{scenario::Verb, trace::Moment, util::OrderBy};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
@@ -30,17 +26,7 @@ pub struct Pins {
     pub lines: Vec<usize>,
 }
 
-impl Pins {
-    /// Every fault of a scenario, for a run from which a search has removed all that don't matter.
-    pub fn of_faults(scenario: &Scenario) -> Pins {
-        let script = scenario.experiment().script_lines().iter().enumerate();
-        let lines = script.filter(|(_, line)| line.verb.request_options().is_none()).map(|(at, _)| at);
-        let givens = Suspect::givens(scenario)
-            .into_iter()
-            .filter(|it| matches!(it, SuspectKind::Skew(_) | SuspectKind::Drift(_)));
-        Pins { causes: (1..).zip(givens.map(|given| [given].into())).collect(), lines: lines.collect() }
-    }
-}
+impl Pins {}
 
 impl Story {
     pub(crate) fn pinned(&self, pins: &Pins) -> Vec<Beat> {

@@ -7,7 +7,7 @@ use quorate_kit::{
 };
 use quorate_model::{
     real_systems::SystemConfig,
-    scenario::{Asking, Mention, Never, Replication, Scenario},
+    scenario::{Mention, Never, Replication, Scenario},
 };
 
 /// The lines that say nothing about the servers, and can't go under a setup.

@@ -121,7 +121,7 @@ pub(crate) mod testing {
     use quorate_model::{results::Run, scenario::parse};
 
     pub(crate) fn results(view: &BoardView, example: &str) -> Results {
-        let parsed = parse(&format!("v=1&s={example}"));
+        let parsed = parse(&format!("v=2&s={example}"));
         assert_eq!(parsed.problems, [], "{example}");
         Results::for_views(Shared::new(Run::new(parsed.scenario)), [view.view])
     }

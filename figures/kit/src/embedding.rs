@@ -145,7 +145,7 @@ mod tests {
     fn example(title: &str, heights: [u32; 2]) -> Embedding {
         Embedding {
             site: "https://example.org/quorate/".into(),
-            address: "v=1&s=quarter".into(),
+            address: "v=2&s=quarter".into(),
             example: "D \"joins\"".into(),
             title: title.into(),
             width: 640,
@@ -158,8 +158,8 @@ mod tests {
         assert_eq!(
             example("", [452, 452]).element(),
             "<div style=\"width: 100%\">\n\
-             <quorate-sim scenario=\"v=1&amp;s=quarter\" style=\"display: block; max-width: 640px; min-height: 452px\">\n\
-             <a href=\"https://example.org/quorate/play/#v=1&amp;s=quarter\">D &quot;joins&quot;</a>\n\
+             <quorate-sim scenario=\"v=2&amp;s=quarter\" style=\"display: block; max-width: 640px; min-height: 452px\">\n\
+             <a href=\"https://example.org/quorate/play/#v=2&amp;s=quarter\">D &quot;joins&quot;</a>\n\
              </quorate-sim>\n\
              <script type=\"module\" src=\"https://example.org/quorate/embed.js\"></script>\n\
              </div>"
@@ -176,7 +176,7 @@ mod tests {
         );
         let frame = title.frame();
         assert!(
-            frame.contains("/embed/?label=%3Cb%3E+%22%26+co%22#v=1&amp;s=quarter\" title=\"&lt;b&gt; "),
+            frame.contains("/embed/?label=%3Cb%3E+%22%26+co%22#v=2&amp;s=quarter\" title=\"&lt;b&gt; "),
             "{frame}"
         );
     }
@@ -202,7 +202,7 @@ mod tests {
             Embedding::DRAWN_WIDTHS.map(|width| (format!("<style>{DARK}{{}}</style>"), (width, 400.0)));
         let html = example("", [0; 2]).drawn("", drawings);
         assert_eq!(html.matches("dark%29%20and%20%28max-width%3A0%29%7B").count(), 2, "{html}");
-        assert!(html.contains("<a href=\"https://example.org/quorate/play/#v=1&amp;s=quarter\""), "{html}");
+        assert!(html.contains("<a href=\"https://example.org/quorate/play/#v=2&amp;s=quarter\""), "{html}");
     }
 
     #[test]
@@ -229,8 +229,8 @@ mod tests {
     #[test]
     fn markdown_keeps_brackets_in_the_text() {
         assert_eq!(
-            markdown("n1 [is] down", "a.png", "https://x/#v=1"),
-            "[![n1 \\[is\\] down](a.png)](https://x/#v=1)"
+            markdown("n1 [is] down", "a.png", "https://x/#v=2"),
+            "[![n1 \\[is\\] down](a.png)](https://x/#v=2)"
         );
     }
 }

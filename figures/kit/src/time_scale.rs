@@ -91,7 +91,6 @@ impl TimeScale {
 
 /// The smallest round step that is at least `min_ns`: 1, 2 or 5 times a power of ten up to a second, then round numbers of
 /// seconds, minutes, hours and days.
-#[doc(hidden)]
 pub fn round_step(min_ns: u64) -> u64 {
     let mut power = 1;
     while power < S {

@@ -82,9 +82,9 @@ impl Kind {
     /// The address of an example of this kind.
     pub fn example(self) -> &'static str {
         match self.replication {
-            Some(Replication::Leaderless) => "v=1&s=failed-write",
-            Some(Replication::Paxos) => "v=1&s=paxos",
-            Some(Replication::Zab) => "v=1&s=zab",
+            Some(Replication::Leaderless) => "v=2&s=failed-write",
+            Some(Replication::Paxos) => "v=2&s=paxos",
+            Some(Replication::Zab) => "v=2&s=zab",
             Some(Replication::Single | Replication::Leader | Replication::Multi | Replication::Raft)
             | None => self.entry().example,
         }
@@ -149,7 +149,7 @@ impl Kind {
         };
         let start = self.main().and_then(|(_, id)| scenario.vocabulary().preset(id)).filter(|_| old != new);
         let Some(start) =
-            start.map(|preset| scenario.vocabulary().parse(&format!("v=1&s={}", preset.id)).scenario)
+            start.map(|preset| scenario.vocabulary().parse(&format!("v=2&s={}", preset.id)).scenario)
         else {
             return with_possible_quorums(scenario);
         };
@@ -189,7 +189,7 @@ impl Kind {
         if !new.has_leader && next.modes()[0].quorum.conflict.needs_leaders() {
             next = set(next, "conflict", "lww");
         }
-        with_possible_quorums(if old.is_simulated() { next } else { next.opened() })
+        with_possible_quorums(next)
     }
 
     /// Adds the traffic, the length and the other settings of the view's example.

@@ -34,7 +34,7 @@ fn timelines_say_what_is_written_in_full() {
         ("sloppy", &["x=1", "x=2"]),
     ];
     for (id, labels) in wanted {
-        let scenario = quorate_model::scenario::parse(&format!("v=1&s={id}&modes=1")).scenario;
+        let scenario = quorate_model::scenario::parse(&format!("v=2&s={id}&modes=1")).scenario;
         let results = results_for(Shared::new(Run::new(scenario)));
         for width in WIDTHS {
             let svg = timeline::VIEW.svg(&results, width, Palette::Light).unwrap();

@@ -1,9 +1,9 @@
 //! The empty starts of the playground, and a small cluster of each real system.
 
 use quorate_model::{
-    real_systems::{self, Protocol, System, SystemConfig},
-    scenario::{Example, Vocabulary, default_behaviour},
-    util::{Named, OrderBy},
+    real_systems::{self, Protocol, System},
+    scenario::{Example, Vocabulary},
+    util::OrderBy,
 };
 
 const STARTS: [&str; 9] = [
@@ -31,16 +31,7 @@ pub fn system_starts() -> Vec<(&'static str, String)> {
             Protocol::Elected(..) => ("blank", "&do=1s.put.x.1&until=40s"),
             Protocol::Leader(_) | Protocol::Leaderless(_) => ("blank", "&show=time&do=1s.put.x.1&until=120s"),
         };
-        let timeout =
-            SystemConfig::new(system).client_timeout().map_or_default(|it| format!("&timeout={it}"));
-        (
-            system.name,
-            format!(
-                "v=1&s={example}&sys={}&model={}{timeout}{rest}",
-                system.id,
-                default_behaviour(true).id()
-            ),
-        )
+        (system.name, format!("v=2&s={example}&sys={}{rest}", system.id))
     };
     let mut all: Vec<_> = real_systems::all().map(start).collect();
     all.order_by_key(|(name, _)| name.to_lowercase());

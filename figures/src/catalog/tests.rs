@@ -87,13 +87,13 @@ fn the_first_example_of_a_view_shows_it() {
 #[test]
 fn a_fix_removes_its_obstacle() {
     for (address, pane) in [
-        ("v=1&s=pbs-disk&w=4", Pane::Time),
-        ("v=1&s=pbs-disk&w=4", Pane::Quorum),
-        ("v=1&s=pbs-disk&w=4", Pane::Stale),
-        ("v=1&s=any", Pane::Quorum),
-        ("v=1&s=far-apart", Pane::Stale),
-        ("v=1&s=read-your-writes", Pane::Stale),
-        ("v=1&s=pbs-disk&wars=own&link=all.table.aws-2013", Pane::Stale),
+        ("v=2&s=pbs-disk&w=4", Pane::Time),
+        ("v=2&s=pbs-disk&w=4", Pane::Quorum),
+        ("v=2&s=pbs-disk&w=4", Pane::Stale),
+        ("v=2&s=any", Pane::Quorum),
+        ("v=2&s=far-apart", Pane::Stale),
+        ("v=2&s=read-your-writes", Pane::Stale),
+        ("v=2&s=pbs-disk&wars=own&link=all.table.aws-2013", Pane::Stale),
     ] {
         let view = VIEWS.into_iter().find(|view| view.pane == pane).expect("a view");
         let start = parse(address).scenario.with_edit(&Edit::set("show", view.id())).expect(address);
@@ -108,7 +108,7 @@ fn a_fix_removes_its_obstacle() {
 #[test]
 fn every_rule_with_a_control_has_it_in_the_view_of_its_protocol() {
     for example in ["crash-modes", "cart", "two-leaders", "raft"] {
-        let scenario = parse(&format!("v=1&s={example}")).scenario;
+        let scenario = parse(&format!("v=2&s={example}")).scenario;
         let traits = scenario.experiment().traits();
         let view = VIEWS.into_iter().find(|view| Some(view.pane) == traits.pane).unwrap();
         let keys: Vec<String> = (view.controls)(&scenario).into_iter().flat_map(|group| group.keys).collect();
@@ -129,7 +129,7 @@ fn each_picture_of_a_ring_draws_its_own_subject() {
     ];
     let drawing =
         Drawing::new(crate::ring::Size { width: 680.0, height: 4_000.0 }, crate::picture::Palette::Light);
-    for address in ["v=1&s=quarter", "v=1&s=ring&keys=100"] {
+    for address in ["v=2&s=quarter", "v=2&s=ring&keys=100"] {
         let run = Run::new(parse(address).scenario);
         let mut drawn = BTreeSet::new();
         for (picture, subject) in subjects {

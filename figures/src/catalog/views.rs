@@ -110,7 +110,6 @@ macro_rules! downloaded {
     }};
 }
 
-#[doc(hidden)]
 impl Download {
     const fn is_among(self, downloads: &[Download]) -> bool {
         matches!(downloads, [first, others @ ..] if *first as u8 == self as u8 || self.is_among(others))

@@ -14,7 +14,7 @@ use quorate_model::{
 };
 
 /// The picture shows these settings, or they are no rule of the cluster.
-const EVIDENT: [&str; 19] = [
+const EVIDENT: [&str; 18] = [
     key::TITLE,
     key::HEADLINE,
     key::NOTES,
@@ -29,7 +29,6 @@ const EVIDENT: [&str; 19] = [
     key::SHOW,
     key::PICTURE,
     key::UNTIL,
-    key::MODEL,
     key::SET,
     key::SYS,
     key::REPL,

@@ -5,29 +5,20 @@ use super::{
     brief,
 };
 use crate::{
-    notation::expect_line,
+    notation::expectation_words,
     racks::text::units,
     text::{capital, counted, instant, lower, several, share, span},
     timeline::text::{broken, rule as in_words, verb},
 };
 use quorate_model::{
     consistency::Guarantee,
-    scenario::{Expect, Expectation, Expected, Measurement, Pane, Scenario, Threshold, Trouble},
+    scenario::{Expectation, Expected, Measurement, Pane, Scenario, Trouble},
     search::Property,
     util::Share,
 };
 
-fn expected_at(start: &Scenario, at: usize) -> String {
-    match &start.expected()[at] {
-        Expect::Result(it) => expected(it),
-        number @ Expect::Number(it) => {
-            threshold(start, it).unwrap_or_else(|| capital(&expect_line(start.narration(), number)))
-        }
-    }
-}
-
 /// `None` for an unusual threshold, which keeps the author's words.
-fn threshold(start: &Scenario, Threshold { measurement, is_reached, .. }: &Threshold) -> Option<String> {
+fn threshold(start: &Scenario, measurement: &Measurement, is_reached: bool) -> Option<String> {
     let since = match measurement.after_ns() {
         0 => String::new(),
         ns => format!(" after {}", span(ns)),
@@ -47,7 +38,8 @@ fn threshold(start: &Scenario, Threshold { measurement, is_reached, .. }: &Thres
     })
 }
 
-fn expected(Expectation { subject, happens, .. }: &Expectation) -> String {
+fn expected_at(start: &Scenario, at: usize) -> String {
+    let expectation @ Expectation { subject, happens, .. } = &start.expectations()[at];
     let either = |yes: &str, no: &str| if *happens { yes } else { no }.to_owned();
     match subject {
         Expected::Incident(Trouble::LostWrite) => {
@@ -65,6 +57,8 @@ fn expected(Expectation { subject, happens, .. }: &Expectation) -> String {
             either("A node is overloaded", "No node is overloaded")
         }
         Expected::Holds(rule) => either(in_words(*rule), &format!("A guarantee fails: {}", broken(*rule))),
+        Expected::Number(measurement) => threshold(start, measurement, *happens)
+            .unwrap_or_else(|| capital(&expectation_words(start.narration(), expectation))),
         Expected::LastRead(key, value) => {
             let value = value.as_ref().map_or("nothing", |it| it.as_str());
             format!("The last read of {key} {} {value}", if *happens { "finds" } else { "doesn’t find" })

@@ -2,20 +2,20 @@
 
 use crate::{
     causes::{Answer, Idle, IdleEvent, IdleLine, review},
-    notation::{answer, expect_line, idle_event, idle_line},
+    notation::{answer, expectation_words, idle_event, idle_line},
     text::instant,
     view::{Check, View},
 };
-use quorate_model::scenario::{Expect, Scenario, Unfinished};
+use quorate_model::scenario::{Expectation, Scenario, Unfinished};
 
 /// One for each expectation, in order, and then one for each event that the run shows to happen to nobody. `views` must include
 /// those of [`judging_panes`](crate::causes::judging_panes).
 pub fn checks(views: &[&View], scenario: &Scenario) -> Vec<Check> {
     let observer = |pane| views.iter().find(|view| view.pane == pane)?.observer;
     let (review, narration) = (review(&observer, scenario), scenario.narration());
-    let of_expectation = |(expected, found): (&Expect, &Answer)| Check {
+    let of_expectation = |(expected, found): (&Expectation, &Answer)| Check {
         sentence: answer(scenario, expected, found, instant).into(),
-        expected: Some(expect_line(narration, expected)),
+        expected: Some(expectation_words(narration, expected)),
         is_met: found.is_met(),
     };
     let of_event = |idle: &IdleEvent| Check {
@@ -26,7 +26,7 @@ pub fn checks(views: &[&View], scenario: &Scenario) -> Vec<Check> {
     // The list of events marks those that are skipped before the run.
     let is_news =
         |it: &&IdleEvent| it.may_change_answers() && !matches!(it.why, Idle::Skipped(_) | Idle::NotShown);
-    let expected = scenario.expected();
+    let expected = scenario.expectations();
     let expectations = expected.iter().zip(&review.answers).map(of_expectation);
     let of_line =
         |idle: &IdleLine| Check { sentence: idle_line(scenario, idle).into(), expected: None, is_met: None };

@@ -91,10 +91,6 @@ pub fn explain_run<'a>(
         pace.steps(STAGE_STEPS).await;
         words.add_doubts(&mut explanation, observer, pace).await;
         pace.steps(STAGE_STEPS).await;
-        if let Some((lane, fact)) = causes::hidden_harm(observer, scenario) {
-            explanation.what_ifs.truncate(1);
-            explanation.what_ifs.insert(0, words.correction(lane, &fact));
-        }
         // An example has a point of its own.
         if has_story(view.pane) && explanation.what_ifs.is_empty() && !is_unedited_example(scenario) {
             explanation.risk =
@@ -105,7 +101,7 @@ pub fn explain_run<'a>(
 }
 
 fn is_unedited_example(scenario: &Scenario) -> bool {
-    let example = scenario.unedited();
+    let example = scenario.example();
     !scenario.preset().is_blank() && scenario.modes() == example.modes() && scenario.now() == example.now()
 }
 

@@ -128,19 +128,6 @@ impl Words<'_> {
         (title, price.into())
     }
 
-    /// Offers the corrected run of an old link, in which `fact` happens.
-    pub(super) fn correction(&self, lane: usize, fact: &causes::Fact) -> WhatIf {
-        let proof = self.scenario.clone().opened();
-        WhatIf {
-            choice: Choice::new(
-                "Use the corrected simulation",
-                [Edit::set(key::MODEL, proof.setting(key::MODEL))],
-            ),
-            result: self.in_lane(lane, format!("{}.", self.opening(&self.happens(fact)))),
-            proof,
-        }
-    }
-
     /// Sequence diagrams and placements have room for a second run. Other views change to it.
     fn edits(&self, what_if: &causes::WhatIf) -> Vec<Edit> {
         let is_sequence = super::has_story(self.pane);

@@ -26,7 +26,7 @@ fn views_with_a_player_move_in_a_file_much_smaller_than_their_frames() {
 fn every_example_has_its_address_and_a_dark_theme_and_no_advice_on_pressing() {
     for example in bulk::sample(preset::all(), 6) {
         let svg = illustration(&example.scenario(), false).svg();
-        assert!(svg.contains(&format!("<metadata>v=1&amp;s={}<", example.id)), "{}", example.id);
+        assert!(svg.contains(&format!("<metadata>v=2&amp;s={}<", example.id)), "{}", example.id);
         assert!(
             svg.contains("@media(prefers-color-scheme:dark){[fill=\"#ffffff\"]{fill:#0b0d17}"),
             "{}",
@@ -51,7 +51,7 @@ fn a_moving_picture_shows_each_caption_and_rests_on_the_result() {
 
 #[test]
 fn the_first_frame_of_an_election_keeps_its_result_back() {
-    let drawn = illustration(&parse("v=1&s=three-servers").scenario, true);
+    let drawn = illustration(&parse("v=2&s=three-servers").scenario, true);
     assert!(drawn.stills()[0].0.contains(">What will happen?<") && drawn.headline.contains("won"));
 }
 

@@ -107,9 +107,9 @@ mod tests {
 
     #[test]
     fn a_widget_has_the_numbers_controls_and_pictures_of_a_lesson() {
-        let address = "v=1&s=quarter&scheme=mod&rf=1";
+        let address = "v=2&s=quarter&scheme=mod&rf=1";
         let figure = embedded(&format!("{address}&pick=other"), address);
-        assert!(figure.is_unchanged() && !embedded("v=1&s=quarter", address).is_unchanged());
+        assert!(figure.is_unchanged() && !embedded("v=2&s=quarter", address).is_unchanged());
         assert_eq!(figure.fill("{moved} keys").as_deref(), Ok("742 keys"));
         assert!(
             matches!(figure.control("remove D"), Ok(Widget::Button(choice)) if choice.label == "Remove D")
@@ -120,7 +120,7 @@ mod tests {
 
     #[test]
     fn a_slider_moves_the_same_one_of_two_equal_events() {
-        let start = "v=1&s=crash-modes&do=2.put.x.1_15.get.x_30.get.x";
+        let start = "v=2&s=crash-modes&do=2.put.x.1_15.get.x_30.get.x";
         let mut now = parse(start).scenario;
         for position in ["5", "2", "9", "0"] {
             let edits = embedded(&now.address(), start)
@@ -139,7 +139,7 @@ mod tests {
 
     #[test]
     fn a_read_that_goes_back_in_time_is_called_old() {
-        let address = "v=1&s=read-flips&modes=1&names=c2.Ben_c3.Cara";
+        let address = "v=2&s=read-flips&modes=1&names=c2.Ben_c3.Cara";
         assert!(answers(address).contains("Ben gets 2. Cara gets 1, old."), "{}", answers(address));
         let repaired = answers(&format!("{address}&repair=block"));
         assert!(repaired.contains("Ben gets 2. Cara gets 2."), "{repaired}");
@@ -147,7 +147,7 @@ mod tests {
 
     #[test]
     fn a_read_that_misses_an_acknowledged_write_is_called_old() {
-        let address = "v=1&s=quorum-repair&names=c1.Ann&repair=none&link=all.const.4ms_n3.c1.const.2ms\
+        let address = "v=2&s=quorum-repair&names=c1.Ann&repair=none&link=all.const.4ms_n3.c1.const.2ms\
                        &do=2.put.price.10_20.kill.n3_22.put.price.12_40.up.n3_44.get.price&until=60ms";
         for (r, result) in [(1, "Ann gets 10, old."), (2, "Ann gets 12.")] {
             let html = answers(&format!("{address}&r={r}"));
@@ -157,7 +157,7 @@ mod tests {
 
     #[test]
     fn mistakes_are_named() {
-        let figure = embedded("v=1&s=crash-modes", "v=1&s=crash-modes");
+        let figure = embedded("v=2&s=crash-modes", "v=2&s=crash-modes");
         assert_eq!(figure.number("lost writes").as_deref(), Ok("1"));
         assert!(figure.number("lost").is_err_and(|error| error.contains("lost writes")));
         assert!(figure.control("crash tim").is_err_and(|error| error.contains("crash time")));
@@ -167,7 +167,7 @@ mod tests {
 
     #[test]
     fn a_control_for_the_key_adds_the_key_to_the_ring() {
-        for address in ["v=1&s=quarter", "v=1&s=quarter&nodes0=4", "v=1&s=ring&keys=100"] {
+        for address in ["v=2&s=quarter", "v=2&s=quarter&nodes0=4", "v=2&s=ring&keys=100"] {
             let has_mark = |has_key: bool| {
                 let pictures = embedded(address, address).pictures(KEYS, has_key).unwrap();
                 pictures[0].descendants().iter().any(|mark| mark.part() == Some(crate::picture::Part::Key))

@@ -2,7 +2,7 @@
 //!
 //! ````text
 //! ```figure
-//! scenario: v=1&s=quarter&rf=1
+//! scenario: v=2&s=quarter&rf=1
 //! headline: "D joined, and {moved} keys moved to it."
 //! centre: "{moved} of 1,000 keys moved"
 //! controls: key, remove D
@@ -99,7 +99,7 @@ impl Figure {
     pub fn new(fields: &Fields) -> Result<Self, String> {
         let meant = parse(fields.needed("scenario")?).scenario;
         let figure = Figure::with(Scope::of(&meant).toolkit(), fields)?;
-        if *figure.start.scenario() == meant.opened() {
+        if *figure.start.scenario() == meant {
             Ok(figure)
         } else {
             Err("scenario: its example has a setting that the vocabulary of this toolkit lacks".into())
@@ -124,7 +124,7 @@ impl Figure {
             headline: words::curly(fields.needed("headline")?),
             centre: fields.get("centre").map(words::curly),
             controls: controls.map_err(|error| format!("controls: {error}"))?,
-            start: Scene::with(toolkit, Run::with(toolkit.engines, parsed.scenario.opened())),
+            start: Scene::with(toolkit, Run::with(toolkit.engines, parsed.scenario)),
         };
         figure.check().map(|()| figure)
     }

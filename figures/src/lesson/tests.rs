@@ -5,7 +5,7 @@ fn figure(text: &str) -> Result<Figure, String> {
     Figure::new(&Fields::read(text)?)
 }
 
-const JOIN: &str = "scenario: v=1&s=quarter&rf=1
+const JOIN: &str = "scenario: v=2&s=quarter&rf=1
 headline: \"D joined, and {moved} keys moved to it.\"
 centre: \"{moved} of 1,000 keys moved\"
 controls: key, remove D";
@@ -16,13 +16,13 @@ fn a_figure_is_complete_without_a_script() {
     assert!(html.contains("<figcaption><p>D joined, and 250 keys moved to it.</p>"), "{html}");
     assert!(html.contains("Keys per node: A 326, B 76, C 348, D 250"), "{html}");
     assert!(html.contains("data-control=\"remove D\" type=\"button\">Remove D</button>"), "{html}");
-    assert!(html.contains("href=\"../../play/#v=1&amp;s=quarter"), "{html}");
+    assert!(html.contains("href=\"../../play/#v=2&amp;s=quarter"), "{html}");
     assert!(!html.contains(" style="), "{html}");
 }
 
 #[test]
 fn racks_in_lessons_have_no_buttons_because_nobody_can_press_them() {
-    let html = figure("scenario: v=1&s=rack-loss\nheadline: A").unwrap().html();
+    let html = figure("scenario: v=2&s=rack-loss\nheadline: A").unwrap().html();
     assert!(html.contains("Rack r2") && !html.contains("role=\"button\""), "{html}");
 }
 
@@ -38,7 +38,7 @@ fn a_server_that_was_removed_comes_back_as_it_was() {
 #[test]
 fn another_key_keeps_the_words_of_the_lesson() {
     let figure =
-        figure("scenario: v=1&s=quarter\nheadline: \"{owner} stores {key}.\"\ncontrols: key").unwrap();
+        figure("scenario: v=2&s=quarter\nheadline: \"{owner} stores {key}.\"\ncontrols: key").unwrap();
     let next = figure.after(&figure.start, "key", "<ann>").unwrap();
     let headline = figure.headline_of(&next);
     assert!(headline.ends_with(" stores <ann>."), "{headline}");
@@ -48,11 +48,11 @@ fn another_key_keeps_the_words_of_the_lesson() {
 #[test]
 fn an_error_names_the_field_and_what_exists() {
     let error = |text: &str| figure(text).err().unwrap_or_default();
-    assert!(error("scenario: v=1&vnodes=x\nheadline: A").starts_with("scenario: vnodes=x "));
-    assert_eq!(error("scenario: v=1"), "headline: this field is missing");
-    let unknown = error("scenario: v=1\nheadline: \"{mowed}\"");
+    assert!(error("scenario: v=2&vnodes=x\nheadline: A").starts_with("scenario: vnodes=x "));
+    assert_eq!(error("scenario: v=2"), "headline: this field is missing");
+    let unknown = error("scenario: v=2\nheadline: \"{mowed}\"");
     assert!(unknown.starts_with("headline: ") && unknown.contains("moved"), "{unknown}");
-    let unknown = error("scenario: v=1\nheadline: A\ncontrols: tokenz");
+    let unknown = error("scenario: v=2\nheadline: A\ncontrols: tokenz");
     assert!(unknown.starts_with("controls: ") && unknown.contains("tokens"), "{unknown}");
 }
 
@@ -84,7 +84,7 @@ fn every_figure_of_every_lesson_works() {
             let figure = figure(block).unwrap_or_else(|error| panic!("{file}: {error}\n{block}"));
             let html = figure.html();
             assert!(html.contains("<svg") && !html.contains(" style="), "{file}\n{block}");
-            assert!(html.contains("play/?share#v=1"), "{file}\n{block}");
+            assert!(html.contains("play/?share#v=2"), "{file}\n{block}");
             for used in &figure.controls {
                 for value in ["0", "1"] {
                     let next = figure.after(&figure.start, &used.name, value);
@@ -156,7 +156,7 @@ fn every_question_has_its_answer_in_the_figure_below_it() {
 fn a_legend_explains_only_what_the_picture_has() {
     let ring = figure(JOIN).unwrap();
     assert!(ring.html().contains("<span>a key that moved</span>"));
-    let still = figure("scenario: v=1&s=quarter&nodes=3&nodes0=3&rf=1\nheadline: A").unwrap().html();
+    let still = figure("scenario: v=2&s=quarter&nodes=3&nodes0=3&rf=1\nheadline: A").unwrap().html();
     assert!(still.contains("class=\"legend\"") && !still.contains("that moved"));
 }
 
@@ -177,7 +177,7 @@ fn a_reply_says_whether_the_guess_was_right() {
 #[test]
 fn no_name_above_the_others_is_cut_off() {
     let lesson =
-        "scenario: v=1&s=leader-follower&nodes=3&names=c1.Ann_c2.Ben&do=2.put.a.b_2.put.a.c.c2\nheadline: A";
+        "scenario: v=2&s=leader-follower&nodes=3&names=c1.Ann_c2.Ben&do=2.put.a.b_2.put.a.c.c2\nheadline: A";
     let html = figure(lesson).unwrap().html();
     let number = |text: &str| text.split([' ', '"']).next().and_then(|text| text.parse::<f64>().ok());
     let pictures: Vec<&str> =
@@ -195,7 +195,7 @@ fn no_name_above_the_others_is_cut_off() {
 
 #[test]
 fn a_lesson_can_say_what_matters_after_a_change() {
-    let lesson = "scenario: v=1&s=crash-modes&modes=1\nheadline: A\nafter: \"Lost writes: {lost writes}\"\ncontrols: crash time";
+    let lesson = "scenario: v=2&s=crash-modes&modes=1\nheadline: A\nafter: \"Lost writes: {lost writes}\"\ncontrols: crash time";
     let figure = figure(lesson).unwrap();
     assert_eq!(figure.headline_of(&figure.start), "A");
     let next = figure.after(&figure.start, "crash time", "1").unwrap();
@@ -204,7 +204,7 @@ fn a_lesson_can_say_what_matters_after_a_change() {
 
 #[test]
 fn a_client_whose_answer_arrives_does_not_try_again() {
-    let address = "v=1&s=single-node&do=2.insert.tea_5.lose.n1.c1_40.insert.tea";
+    let address = "v=2&s=single-node&do=2.insert.tea_5.lose.n1.c1_40.insert.tea";
     let figure = figure(&format!("scenario: {address}\nheadline: A\ncontrols: lose message")).unwrap();
     let delivered = figure.after(&figure.start, "lose message", "").unwrap();
     assert_eq!(delivered.scenario().experiment().script_lines().len(), 1);
@@ -213,7 +213,7 @@ fn a_client_whose_answer_arrives_does_not_try_again() {
 
 #[test]
 fn orders_are_drawn_on_the_servers_that_save_them() {
-    let address = "v=1&s=whose-write&show=time&scheme=range&splits=C_E&rf=2&assign=p1.n1.n2_p2.n2.n3_p3.n3.n1\
+    let address = "v=2&s=whose-write&show=time&scheme=range&splits=C_E&rf=2&assign=p1.n1.n2_p2.n2.n3_p3.n3.n1\
                    &named=Eva&do=2.put.Ann.tea_20.put.C.tea";
     let html = figure(&format!("scenario: {address}\npicture: orders\nheadline: A")).unwrap().html();
     for (server, orders, saved) in [("n1", "Ann, Eva", 1), ("n2", "Ann, C", 2), ("n3", "C, Eva", 1)] {
@@ -240,7 +240,7 @@ fn the_tables_say_who_leads_and_why_edits_conflict() {
 #[test]
 fn a_single_server_is_not_called_a_leader() {
     for picture in ["story", "stage"] {
-        let text = format!("scenario: v=1&s=single-node\npicture: {picture}\nheadline: A");
+        let text = format!("scenario: v=2&s=single-node\npicture: {picture}\nheadline: A");
         let html = figure(&text).unwrap().html();
         assert!(!html.contains("becomes leader") && !html.contains(">leader<"), "{picture}");
     }
@@ -264,7 +264,7 @@ fn mark(html: &str, label: &str) -> String {
 }
 
 const STAGED: &str =
-    "scenario: v=1&s=leader-follower&nodes=3&names=c1.Ann&reads=leader&do=2.put.x.1&until=40ms
+    "scenario: v=2&s=leader-follower&nodes=3&names=c1.Ann&reads=leader&do=2.put.x.1&until=40ms
 picture: stage
 headline: All is well.";
 
@@ -322,7 +322,7 @@ fn a_value_has_the_colour_of_its_place_in_the_lesson() {
 
 #[test]
 fn a_hot_key_fills_its_queue_only_after_the_surge() {
-    let mut live = live("scenario: v=1&s=celebrity\nheadline: A\ncontrols: play");
+    let mut live = live("scenario: v=2&s=celebrity\nheadline: A\ncontrols: play");
     assert!(!html_after(&mut live, "play", "10").contains(" wait<"));
     assert!(html_after(&mut live, "play", "50").contains(">4,000 wait<"));
 }
@@ -330,7 +330,7 @@ fn a_hot_key_fills_its_queue_only_after_the_surge() {
 #[test]
 fn orders_are_saved_one_by_one() {
     let address =
-        "v=1&s=whose-write&show=time&scheme=range&rf=1&assign=p1.n1&do=2.put.a.tea_50.put.b.tea&until=100ms";
+        "v=2&s=whose-write&show=time&scheme=range&rf=1&assign=p1.n1&do=2.put.a.tea_50.put.b.tea&until=100ms";
     let mut live = live(&format!("scenario: {address}\npicture: orders\nheadline: A\ncontrols: play"));
     for (step, saved) in [("0", 0), ("40", 1), ("100", 2)] {
         let html = html_after(&mut live, "play", step);

@@ -1,7 +1,7 @@
 //! The sentence of the row that has the fact.
 
 use crate::names::{Names, opening};
-use quorate_kit::text::{instant, lower, several, span};
+use quorate_kit::text::{instant, several, span};
 use quorate_model::scenario::key;
 use quorate_model::{
     consistency::{Guarantee, LossReason},
@@ -110,7 +110,6 @@ pub(crate) fn words(names: Names<'_>, plain: Option<String>) -> String {
         Point::Looped { write, node } => {
             format!("{} comes back to {}, which ends the loop", names.subject(write), names.actor(node))
         }
-        Point::Overturned(rule, _) => format!("The corrected simulation {} here", harm(rule)),
         Point::Held(rule, _) => {
             let verdict = story.verdicts().iter().find(|it| it.rule == rule);
             verdict.map_or_default(|it| it.sentence.trim_end_matches('.').into())
@@ -143,14 +142,6 @@ fn voters(names: Names<'_>) -> String {
     let Some(voters) = names.0.played().last_voters() else { return "The members change".into() };
     let state = if voters.is_joint { "Half of a change of members" } else { "A change of members" };
     format!("{state} is committed. The voters are {}", names.nodes(&voters.nodes))
-}
-
-/// Describes harm that only the corrected simulation has, and that an old link hides.
-pub(crate) fn harm(rule: Guarantee) -> String {
-    match rule {
-        Guarantee::AcknowledgedKept => "loses an acknowledged write".into(),
-        other => format!("finds that {}", lower(broken(other))),
-    }
 }
 
 fn claim(names: Names<'_>, write: OpAt) -> &'static str {

@@ -65,7 +65,7 @@ fn finished(before: &Scenario, edits: &[Edit]) -> Scenario {
 
 /// Presses each button, and chooses the first entry that starts with the words.
 fn built(start: &str, presses: &[(&str, &str)]) -> Scenario {
-    presses.iter().fold(parse(&format!("v=1&s={start}")).scenario, |now, (label, words)| {
+    presses.iter().fold(parse(&format!("v=2&s={start}")).scenario, |now, (label, words)| {
         finished(&now, &button(&now, label).iter().find(|it| it.label.starts_with(words)).expect(words).edits)
     })
 }
@@ -154,8 +154,7 @@ fn a_real_system_runs_until_its_failover_whether_it_is_chosen_before_or_after_th
         };
         let [id, _] = SystemConfig::new(system).address();
         let after = finished(&built(start, &WRITE_AND_CRASH), &[Edit::set(&key::of(key::SYS, 1), &id)]);
-        let before =
-            built(&format!("{start}&model={}&sys={id}", after.setting(key::MODEL)), &WRITE_AND_CRASH);
+        let before = built(&format!("{start}&sys={id}"), &WRITE_AND_CRASH);
         for run in [after, before] {
             let is_shown = fails_over(&run);
             assert!(

@@ -33,7 +33,7 @@ class View(NamedTuple):
 
 class OpenSearch(System[str]):
     settings: ClassVar[Mapping[str, str]] = {"fct": r"\d+s", "td": "async"}
-    fields: ClassVar[Mapping[str, str]] = {"elected-master": "on"}
+    fields: ClassVar[Mapping[str, str]] = {"elected-master": "on|off"}
     verbs = ("stop",)
     env = "opensearch"
     # Loopback addresses mean development mode. On others, it demands the limits of a production machine.
@@ -41,7 +41,7 @@ class OpenSearch(System[str]):
 
     def __init__(self, story: Story, hosts: Hosts, folder: Path) -> None:
         super().__init__(story, hosts, folder)
-        self.is_elected = "elected-master" in story.fields
+        self.is_elected = story.fields["elected-master"] == "on"
         self.first_manager = "n1" if self.is_elected else "w1"
         # The node that last told each client where the primary is.
         self.contacts: dict[str, str] = {}

@@ -209,7 +209,7 @@ pub(super) fn text(kind: &Kind, seed: u64) -> String {
     let mut text = format!("{}\n{option}", kind.head).trim_end().to_owned();
     let _ = writeln!(
         text,
-        "\nnodes: {}\nbehaviour: 5\nclient timeout: 3 s\nclients: 2\nlatency: 1 ms\ndisk latency: 1 ms\nrun for: {end} s\n",
+        "\nnodes: {}\nclient timeout: 3 s\nclients: 2\nlatency: 1 ms\ndisk latency: 1 ms\nrun for: {end} s\n",
         nodes.len()
     );
     for (client, key) in [(1, 'a'), (2, 'b')] {

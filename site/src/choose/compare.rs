@@ -15,17 +15,17 @@ pub(super) struct Way {
 }
 
 pub(super) fn replication() -> Outcome<Vec<Way>> {
-    const LEADERS: &str = "v=1&s=two-leaders";
-    let crash = Measurements::new("v=1&s=crash-modes")?;
+    const LEADERS: &str = "v=2&s=two-leaders";
+    let crash = Measurements::new("v=2&s=crash-modes")?;
     let [none, one] = [crash.rule(0)?, crash.rule(1)?];
-    let slow = Measurements::new("v=1&s=slow-follower")?;
-    let leaders = Measurements::new("v=1&s=whose-write")?;
-    let quorum = Measurements::new("v=1&s=guide-001")?;
+    let slow = Measurements::new("v=2&s=slow-follower")?;
+    let leaders = Measurements::new("v=2&s=whose-write")?;
+    let quorum = Measurements::new("v=2&s=guide-001")?;
     let near = Measurements::new(LEADERS)?;
     Ok(vec![
         Way {
             name: "One leader, writes don’t wait",
-            run: "v=1&s=crash-modes&compare=none",
+            run: "v=2&s=crash-modes&compare=none",
             strength: "The fastest writes",
             price: format!("{} per write", none.write()?),
             crash: format!("A follower takes over. {}", none.lost()),
@@ -33,7 +33,7 @@ pub(super) fn replication() -> Outcome<Vec<Way>> {
         },
         Way {
             name: "One leader, one follower confirms",
-            run: "v=1&s=crash-modes",
+            run: "v=2&s=crash-modes",
             strength: "One crash loses no acknowledged write",
             price: format!("{} per write", one.write()?),
             crash: format!("The follower with the newest data must take over. {}", one.lost()),
@@ -41,7 +41,7 @@ pub(super) fn replication() -> Outcome<Vec<Way>> {
         },
         Way {
             name: "One leader, all followers confirm",
-            run: "v=1&s=slow-follower",
+            run: "v=2&s=slow-follower",
             strength: "Every follower has every acknowledged write",
             price: format!("{} per write, because one follower is slow", slow.rule(2)?.write()?),
             crash: "Writes stop until the crashed node is back or removed".into(),
@@ -49,7 +49,7 @@ pub(super) fn replication() -> Outcome<Vec<Way>> {
         },
         Way {
             name: "A leader for each partition",
-            run: "v=1&s=whose-write",
+            run: "v=2&s=whose-write",
             strength: "All nodes share the writes",
             price: format!("{} per write", leaders.rule(0)?.write()?),
             crash: format!("Only its partitions stop, here for {}", leaders.rule(0)?.failover()?),
@@ -65,7 +65,7 @@ pub(super) fn replication() -> Outcome<Vec<Way>> {
         },
         Way {
             name: "No leader, a quorum confirms",
-            run: "v=1&s=guide-001",
+            run: "v=2&s=guide-001",
             strength: "Any node takes writes",
             price: format!("{} per write. Simultaneous edits can conflict", quorum.rule(0)?.write()?),
             crash: "Nothing stops, and nobody has to take over".into(),
@@ -76,13 +76,13 @@ pub(super) fn replication() -> Outcome<Vec<Way>> {
 
 pub(super) fn partitioning() -> Outcome<Vec<Way>> {
     /// A range partitioning scenario whose keys begin with a date.
-    const RANGES: &str = "v=1&s=whose-write&scheme=range&splits=05_09&assign=p1.n1_p2.n2_p3.n3&ack=async&do=4.put.1217-2Dann.tea_8.put.1217-2Ddan.tea_12.put.1217-2Dfay.tea&until=60ms";
-    const MODULO: &str = "v=1&s=quarter&scheme=mod";
-    const ONE_TOKEN: &str = "v=1&s=quarter";
-    const MANY_TOKENS: &str = "v=1&nodes=4&nodes0=3&hash=md5&vnodes=256&keys=1000&kpre=user-3A";
+    const RANGES: &str = "v=2&s=whose-write&scheme=range&splits=05_09&assign=p1.n1_p2.n2_p3.n3&ack=async&do=4.put.1217-2Dann.tea_8.put.1217-2Ddan.tea_12.put.1217-2Dfay.tea&until=60ms";
+    const MODULO: &str = "v=2&s=quarter&scheme=mod";
+    const ONE_TOKEN: &str = "v=2&s=quarter";
+    const MANY_TOKENS: &str = "v=2&nodes=4&nodes0=3&hash=md5&vnodes=256&keys=1000&kpre=user-3A";
     let (one, many) = (KeyRing::new(ONE_TOKEN)?, KeyRing::new(MANY_TOKENS)?);
     let crashed = KeyRing::new(
-        "v=1&s=quarter&nodes0=4&tokens0=n1.90deg_n2.210deg_n3.330deg_n4.180deg&down=n1&down0=none",
+        "v=2&s=quarter&nodes0=4&tokens0=n1.90deg_n2.210deg_n3.330deg_n4.180deg&down=n1&down0=none",
     )?;
     let (_, heir) = crashed.way()?;
     let moved = |keys: u32| format!("{keys} of 1,000 keys move when a fourth node joins");
@@ -121,7 +121,7 @@ pub(super) fn partitioning() -> Outcome<Vec<Way>> {
         },
         Way {
             name: "A fixed number of partitions",
-            run: "v=1&s=thousand-parts",
+            run: "v=2&s=thousand-parts",
             strength: "Whole partitions move, which is easy to follow",
             price: "You choose their number once, and it limits how far you can grow".into(),
             crash: "The followers of its partitions take over".into(),
@@ -129,7 +129,7 @@ pub(super) fn partitioning() -> Outcome<Vec<Way>> {
         },
         Way {
             name: "A directory",
-            run: "v=1&s=directory",
+            run: "v=2&s=directory",
             strength: "Any single key can move to any node",
             price: "Every request first looks its key up".into(),
             crash: "The directory needs replicas of its own, or nothing can be found".into(),

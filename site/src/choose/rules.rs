@@ -134,20 +134,20 @@ fn cost(number: impl Into<String>, text: impl Into<String>) -> Cost {
 }
 
 /// A leader and one standby. The leader crashes, the standby takes over, and the old leader comes back as its standby.
-const STANDBY: &str = "v=1&s=leader-follower&nodes=2&names=n1.Leader_n2.Standby\
+const STANDBY: &str = "v=2&s=leader-follower&nodes=2&names=n1.Leader_n2.Standby\
     &do=4.put.x.1.c1_50.crash.n1_120.up.n1_160.put.x.2.c1_190.get.x.c2.n2&until=220ms";
 
 /// A leader in each region, which waits for one follower nearby.
-const REGIONAL: &str = "v=1&s=two-leaders&ack=semi.1";
+const REGIONAL: &str = "v=2&s=two-leaders&ack=semi.1";
 
 /// One partition's Raft group, with a copy in each of three zones. Ann writes, and then the leader crashes.
-const THREE_ZONES: &str = "v=1&repl=raft&show=raft&nodes=3&racks=3&names=c1.Ann&link=all.const.500us&first=n1&until=700ms\
+const THREE_ZONES: &str = "v=2&repl=raft&show=raft&nodes=3&racks=3&names=c1.Ann&link=all.const.500us&first=n1&until=700ms\
     &do=100.put.x.1.c1.n1_200.crash.n1_600.put.x.2.c1.n2";
 const ZONES_NETWORK: &str = "Simulated with Raft, and round trips of 1\u{a0}ms between zones.";
 
 /// One partition's Raft group, with 2 + 2 + 1 copies in three regions, as in Spanner and in CockroachDB with `SURVIVE REGION
 /// FAILURE`. Ann writes in the leader's region and Ben in region C. Then the leader's region fails, and Ben writes again.
-const THREE_REGIONS: &str = "v=1&repl=raft&show=raft&nodes=5&clients=2\
+const THREE_REGIONS: &str = "v=2&repl=raft&show=raft&nodes=5&clients=2\
     &names=n1.A1_n2.A2_n3.B1_n4.B2_n5.C1_c1.Ann_c2.Ben\
     &link=all.const.35ms_c1.n1.const.500us_c1.n2.const.500us_n1.n2.const.500us_n3.n4.const.500us_c2.n5.const.500us\
     _c1.n5.const.40ms_n1.n5.const.40ms_n2.n5.const.40ms_c2.n1.const.40ms_c2.n2.const.40ms\
@@ -234,12 +234,12 @@ pub(super) const DESIGNS: [Design; 9] = [
         title: "Partitions by key range, read from followers",
         short: "Partitions by key range, read from followers",
         about: "Followers answer the reads, so the leaders have time for writes. A follower can lag behind for a moment.",
-        run: "v=1&s=consistent-prefix",
+        run: "v=2&s=consistent-prefix",
         network: "Simulated on a slow network, with round trips of 8\u{a0}ms, and one slow follower.",
         act: "Watch a reader get confused",
         costs: || {
             without(
-                "v=1&s=consistent-prefix",
+                "v=2&s=consistent-prefix",
                 Guarantee::ConsistentPrefix,
                 "a reader can see an answer before its question",
             )
@@ -254,12 +254,12 @@ pub(super) const DESIGNS: [Design; 9] = [
         title: "A ring without leaders",
         short: "A ring without leaders",
         about: "Every node takes writes, and two of three copies confirm them. A copy that missed a write gets it later.",
-        run: "v=1&s=quorum-repair",
+        run: "v=2&s=quorum-repair",
         network: "Simulated on a slow network, with round trips of 8 to 12\u{a0}ms.",
         act: "Watch a read repair a copy",
         costs: || {
             // In Cassandra, the client doesn't talk to the replicas itself.
-            let run = Measurements::between_zones("v=1&s=quorum-repair&coord=any")?;
+            let run = Measurements::between_zones("v=2&s=quorum-repair&coord=any")?;
             Ok(vec![
                 cost(run.rule(0)?.write()?, "per write"),
                 cost("Conflicts", "need a rule: if two people edit at once, keep both versions or lose one"),
@@ -275,11 +275,11 @@ pub(super) const DESIGNS: [Design; 9] = [
         title: "One leader, and replicas that apply a write before it is acknowledged",
         short: "One leader with synchronous replicas",
         about: "All replicas answer reads. None of them is behind, because a write waits for every one.",
-        run: "v=1&s=sync-async",
+        run: "v=2&s=sync-async",
         network: "Simulated on a slow network, with round trips of 8 to 14\u{a0}ms.",
         act: "Watch a write wait",
         costs: || {
-            let insert = Measurements::between_zones("v=1&s=sync-async")?;
+            let insert = Measurements::between_zones("v=2&s=sync-async")?;
             Ok(vec![
                 cost(insert.rule(0)?.write()?, "per write"),
                 cost(insert.rule(1)?.write()?, "if it did not wait for the replicas"),
@@ -295,11 +295,11 @@ pub(super) const DESIGNS: [Design; 9] = [
         title: "One leader with read replicas",
         short: "One leader with read replicas",
         about: "The leader takes the writes, and you add replicas until reads are fast enough. Each can lag behind for a moment, so a failover can lose the last writes.",
-        run: "v=1&s=read-your-writes",
+        run: "v=2&s=read-your-writes",
         network: "Simulated on a slow network, with round trips of 8\u{a0}ms, and one slow follower.",
         act: "Watch a change vanish",
         costs: || {
-            without("v=1&s=read-your-writes", Guarantee::ReadYourWrites, "a user can miss their own change")
+            without("v=2&s=read-your-writes", Guarantee::ReadYourWrites, "a user can miss their own change")
         },
         systems: "PostgreSQL, MySQL, and MongoDB with w: 1.",
         services: "Every large cloud offers PostgreSQL and MySQL with read replicas.",

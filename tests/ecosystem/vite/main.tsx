@@ -6,7 +6,7 @@ import Post from "./post.mdx";
 
 function Ring() {
   const ring = useRef<QuorateSim>(null);
-  return <quorate-sim id="ring" ref={ring} scenario="v=1&s=quarter" style={{ maxWidth: 640 }} onquorate-ready={({ detail }) => (document.title = detail.scenario)} />;
+  return <quorate-sim id="ring" ref={ring} scenario="v=2&s=quarter" style={{ maxWidth: 640 }} onquorate-ready={({ detail }) => (document.title = detail.scenario)} />;
 }
 
 document.addEventListener("quorate-seek", ({ detail }) => (document.body.dataset.at = detail.at.toFixed()));

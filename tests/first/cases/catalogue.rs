@@ -8,7 +8,7 @@ use quorate_model::{
     results::Runner,
     scenario::{Scenario, Text, preset},
     trace::describe,
-    util::{Named, NodeId, distinct},
+    util::{NodeId, distinct},
 };
 use quorate_notation::notation::keys_set_by;
 use quorate_test_kit::bulk;
@@ -77,7 +77,7 @@ pub(super) fn constant(words: &str) -> String {
     words.to_uppercase().replace('-', "_")
 }
 
-/// The fields of an example's address. Without a line `behaviour`, it has version 1 like every address that names none.
+/// The fields of an example's address.
 fn example_params(case: &Case, naming: quorate_model::scenario::Naming) -> String {
     let (scenario, keys) = (scenario(case), keys_set_by(&case.text));
     let is_default = |item: &&str| {
@@ -88,8 +88,7 @@ fn example_params(case: &Case, naming: quorate_model::scenario::Naming) -> Strin
     };
     let field = |field: &str| match field.split_once('=')? {
         ("v" | "s" | "title" | "expect", _) => None,
-        ("model" | "until", _) if !scenario.plot().is_empty() => Some(field.into()),
-        (key @ "model", _) if !keys.contains(&key.into()) && !scenario.has_system() => None,
+        ("until", _) if !scenario.plot().is_empty() => Some(field.into()),
         (key @ "until", _)
             if !keys.contains(&key.into()) && !scenario.experiment().traits().is_simulated() =>
         {
@@ -282,10 +281,7 @@ fn each_text_runs_as_the_site_runs_its_case() {
     let mut differing = Vec::new();
     for case in bulk::sample(cases(""), 8) {
         let Some(site) = on_the_site(&case) else { continue };
-        // Only an old link to an example has behaviour 1. `presets` checks that later ones give the same answers.
-        let behaviour = site.experiment().behaviour();
-        let own =
-            read(&quorate_cases::varied(&case.text, &[&format!("behaviour: {}", behaviour.id())])).unwrap();
+        let own = scenario(&case);
         // On a timeline, the traces say it all. Its tables may call the setups by their numbers.
         let tables = |scenario: &Scenario| {
             if case.note("about").is_none() || scenario.shows_time() {

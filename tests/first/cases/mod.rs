@@ -13,14 +13,13 @@ use quorate_cases::{Case, folder, under, varied};
 use quorate_causes::causes::review;
 use quorate_figures::{Shared, catalog, view::Results};
 use quorate_model::{
-    real_systems::{SYSTEMS, find},
+    real_systems::find,
     results::{Played, Run, Runner},
     scenario::{Scenario, parse},
 };
 use quorate_notation::notation::{from_text, scenario_of};
 use quorate_story::observer_of;
 use quorate_test_kit::golden;
-use quorate_tool_systems::systems::Trial;
 use std::{
     cell::{Cell, OnceCell},
     panic::{AssertUnwindSafe, catch_unwind},
@@ -138,15 +137,11 @@ fn read(text: &str) -> Result<Scenario, String> {
 /// The scenario that the site opens for an example or an incident.
 fn on_the_site(case: &Case) -> Option<Scenario> {
     if case.note("about").is_some() {
-        return Some(parse(&format!("v=1&s={}", case.id())).scenario);
+        return Some(parse(&format!("v=2&s={}", case.id())).scenario);
     }
     let system = find(case.group())?;
     let incident = system.manual().incidents.iter().find(|incident| incident.id == case.id())?;
-    Some(if SYSTEMS.contains(&system) {
-        Trial::read(&format!("sys={}&what={}&model=5", system.id, incident.id)).scenario()
-    } else {
-        parse(&incident.address(system)).scenario
-    })
+    Some(parse(&incident.address(system)).scenario)
 }
 
 /// Returns the case with the current output of its recordings, and adds its failures.

@@ -210,13 +210,13 @@ fn check_racks(run: &Run, width: f64, max_tags: usize, what: &str) {
 #[test]
 fn rack_pictures_of_any_size_are_valid_and_small() {
     let addresses = [
-        "v=1&s=thousand&racks=100&vnodes=2&show=racks",
-        "v=1&s=ring&nodes=60&racks=1&vnodes=1&rf=4&show=racks",
-        "v=1&s=ring&nodes=1000&racks=10&dcs=10&areas=2&vnodes=1&place=nts&rf=1&down=d3-n7&show=racks",
-        "v=1&s=ring&nodes=2&place=redis&rf=2&show=racks",
-        "v=1&s=node-loss&assign=p1_p2.n1&down=n1-n2-n3-n4",
-        "v=1&s=ring&nodes=12&racks=3&scheme=slots&parts=60&place=random&rf=4&down=r1-n5&show=racks",
-        "v=1&s=two-dcs&down=d1-d2",
+        "v=2&s=thousand&racks=100&vnodes=2&show=racks",
+        "v=2&s=ring&nodes=60&racks=1&vnodes=1&rf=4&show=racks",
+        "v=2&s=ring&nodes=1000&racks=10&dcs=10&areas=2&vnodes=1&place=nts&rf=1&down=d3-n7&show=racks",
+        "v=2&s=ring&nodes=2&place=redis&rf=2&show=racks",
+        "v=2&s=node-loss&assign=p1_p2.n1&down=n1-n2-n3-n4",
+        "v=2&s=ring&nodes=12&racks=3&scheme=slots&parts=60&place=random&rf=4&down=r1-n5&show=racks",
+        "v=2&s=two-dcs&down=d1-d2",
     ];
     for address in addresses {
         let run = Run::new(parse(address).scenario);
@@ -233,7 +233,7 @@ fn markup_in_rack_and_data_centre_names_is_escaped() {
     for text in texts {
         let text = Text::new(text).expect("a text").escaped();
         let address =
-            format!("v=1&s=two-dcs&names=r1.{text}_d2.{text}_n3.{text}&pick={text}&level=local-quorum.d2");
+            format!("v=2&s=two-dcs&names=r1.{text}_d2.{text}_n3.{text}&pick={text}&level=local-quorum.d2");
         let parsed = parse(&address);
         assert_eq!(parsed.problems, [], "{address}");
         let run = Run::new(parsed.scenario);

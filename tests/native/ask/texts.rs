@@ -1,7 +1,7 @@
 //! The lines `what can go wrong?` and `expect never …`.
 
 use quorate_ask::{Budget, Never, Symptom};
-use quorate_model::scenario::{Asking, parse};
+use quorate_model::scenario::parse;
 use quorate_notation::notation::{Question, from_text, never_line, to_text};
 
 #[test]
@@ -11,7 +11,7 @@ fn every_expectation_survives_its_text_and_its_address() {
     {
         let never = Never { symptom, within };
         let scenario = from_text(&format!("system: kafka\n{}", never_line(never))).scenario.expect("a text");
-        assert_eq!(scenario.added().nevers, [never]);
+        assert_eq!(scenario.nevers, [never]);
         assert_eq!(from_text(&to_text(&scenario)).scenario.as_ref(), Some(&scenario));
         assert_eq!(parse(&scenario.address()).scenario, scenario);
     }

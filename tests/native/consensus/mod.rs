@@ -17,7 +17,7 @@ use quorate_model::{
 const MS: u64 = 1_000_000;
 
 fn scenario(fields: &str) -> Scenario {
-    crate::scenario_at(&format!("v=1&{fields}"))
+    crate::scenario_at(&format!("v=2&{fields}"))
 }
 
 fn simulate(fields: &str) -> ConsensusRun {

@@ -41,7 +41,7 @@ fn etcd_needs_five_heartbeats_in_an_election_timeout() {
     for (set, starts) in
         [("hb.200ms", true), ("hb.201ms", false), ("hb.1000ms_et.5000ms", true), ("et.499ms", false)]
     {
-        let problems = parse(&format!("v=1&sys=etcd&set={set}")).problems;
+        let problems = parse(&format!("v=2&sys=etcd&set={set}")).problems;
         assert_eq!(problems.iter().any(|problem| problem.message.contains("five times")), !starts, "{set}");
     }
 }

@@ -8,7 +8,7 @@ use quorate_model::{
     util::{NodeId, RackId, Unit, limit},
 };
 
-const START: &str = "v=1&s=cassandra-racks&repl=leader&do=100.kill.n1_100.kill.n2_200.up.n1";
+const START: &str = "v=2&s=cassandra-racks&repl=leader&do=100.kill.n1_100.kill.n2_200.up.n1";
 
 fn start() -> Scenario {
     parse(START).scenario
@@ -50,12 +50,12 @@ fn script_lines_can_be_removed_changed_and_cleared() {
 #[test]
 fn texts_about_a_run_use_the_names_of_nodes_and_clients() {
     let named =
-        after(&parse("v=1&s=split-brain&names=n1.Rome").scenario, &Edit::set_item("names", "c1", "Ann"));
+        after(&parse("v=2&s=split-brain&names=n1.Rome").scenario, &Edit::set_item("names", "c1", "Ann"));
     assert_eq!(named.setting("names"), "n1.Rome_c1.Ann");
     let run = Run::new(named);
     let trace = run.simulations().expect("a time view").all().expect("a run")[0].trace();
     assert_eq!([0, 1, 2, 3].map(|at| trace.name(ActorAt(at))), ["Ann", "c2", "Rome", "n2"]);
-    assert_eq!(parse("v=1&names=c65.Ann").problems[0].hint.as_deref(), Some("c64"));
+    assert_eq!(parse("v=2&names=c65.Ann").problems[0].hint.as_deref(), Some("c64"));
 }
 
 #[test]

@@ -76,9 +76,9 @@ fn only_differences_from_the_first_mode_are_written() {
         ("rl2=none", "modes=2"),
         ("hint2=1h.5&grace3=1h", "hint2=1h.5&grace3=1h"),
     ] {
-        let parsed = parse(&format!("v=1&s=ring&{text}"));
+        let parsed = parse(&format!("v=2&s=ring&{text}"));
         assert_eq!(parsed.problems, vec![], "{text}");
-        let written = format!("v=1&s=ring&{written}");
+        let written = format!("v=2&s=ring&{written}");
         assert_eq!(round_trip(&parsed.scenario), written.trim_end_matches('&'), "{text}");
     }
 }

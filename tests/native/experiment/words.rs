@@ -6,7 +6,7 @@ use quorate_model::{
     util::{Named, NodeId},
 };
 
-const LEADER: &str = "v=1&s=cassandra-racks&repl=leader";
+const LEADER: &str = "v=2&s=cassandra-racks&repl=leader";
 
 /// Each entry is (a field as a person might write it, its canonical form).
 const SAID: &[(&str, &str)] = &[
@@ -121,7 +121,7 @@ fn with(field: &str) -> String {
     let key = field.split('=').next().unwrap_or("");
     let is_rule = Setting::find(key).is_some_and(|(setting, _)| setting.is_of_mode());
     if is_rule && !matches!(key, "wl" | "rl") {
-        format!("v=1&s=cassandra-racks&{field}&repl=leader")
+        format!("v=2&s=cassandra-racks&{field}&repl=leader")
     } else {
         format!("{LEADER}&{field}")
     }
@@ -254,7 +254,7 @@ fn invalid_run_settings_get_an_error_and_a_suggestion() {
     let start = parse(LEADER).scenario;
     for (field, code, text, hint) in WRONG {
         let (key, _) = field.split_once('=').unwrap();
-        let leader = if key == "repl" { "v=1&s=cassandra-racks" } else { LEADER };
+        let leader = if key == "repl" { "v=2&s=cassandra-racks" } else { LEADER };
         let parsed = parse(&format!("{leader}&{field}"));
         let [problem] = parsed.problems.as_slice() else { panic!("{field}: {:?}", parsed.problems) };
         assert_eq!((problem.field.as_str(), problem.code.id()), (key, *code), "{field}");
@@ -273,7 +273,7 @@ fn suggested_corrections_are_valid() {
     for (field, .., hint) in WRONG.iter().filter(|(field, ..)| *field != twice_wrong) {
         let Some(hint) = hint else { continue };
         let (key, _) = field.split_once('=').unwrap();
-        let parsed = parse(&format!("v=1&s=cassandra-racks&{key}={hint}"));
+        let parsed = parse(&format!("v=2&s=cassandra-racks&{key}={hint}"));
         assert_eq!(parsed.problems, vec![], "{field}");
     }
 }
@@ -292,7 +292,7 @@ fn link_latency_is_symmetric_and_falls_back_to_the_default() {
 #[test]
 fn the_time_view_needs_replication() {
     let shown = |params: &str| {
-        let scenario = parse(&format!("v=1&s={params}")).scenario;
+        let scenario = parse(&format!("v=2&s={params}")).scenario;
         [scenario.shows_ring(), scenario.shows_racks(), scenario.shows_time()]
     };
     for (params, ring_racks_time) in [
@@ -317,15 +317,15 @@ fn the_time_view_needs_replication() {
     ] {
         assert_eq!(shown(params), ring_racks_time, "{params}");
     }
-    assert_eq!(parse("v=1&s=ring&show=racks_sequence").scenario.show(), Show::RACKS.with(Pane::Time));
-    assert_eq!(parse("v=1&s=ring").scenario.experiment().replication(), Replication::Single);
+    assert_eq!(parse("v=2&s=ring&show=racks_sequence").scenario.show(), Show::RACKS.with(Pane::Time));
+    assert_eq!(parse("v=2&s=ring").scenario.experiment().replication(), Replication::Single);
 }
 
 #[test]
 fn leader_commands_do_nothing_in_leaderless_replication() {
     let lines = "do=1.put.x.1_2.cas.x.1.2_3.incr.c_4.insert.v_5.transfer.p1.n2_6.upgrade.n1_7.get.x_8.del.x_9.kill.n1";
     let idle = |params: &str| {
-        let scenario = parse(&format!("v=1&s=cassandra-racks&{params}&{lines}")).scenario;
+        let scenario = parse(&format!("v=2&s=cassandra-racks&{params}&{lines}")).scenario;
         scenario.experiment().ignored_lines(scenario.now())
     };
     let whys = idle("repl=leaderless");
@@ -337,19 +337,19 @@ fn leader_commands_do_nothing_in_leaderless_replication() {
 #[test]
 fn racks_and_the_first_mode_share_consistency_levels() {
     use quorate_model::quorum::Level;
-    let both = parse("v=1&s=cassandra-racks&repl=leaderless&wl=all&wl2=local-quorum&rl3=one").scenario;
+    let both = parse("v=2&s=cassandra-racks&repl=leaderless&wl=all&wl2=local-quorum&rl3=one").scenario;
     assert_eq!(both.split_levels(), Some([Level::Quorum, Level::All]));
     let levels = |at: usize| (both.modes()[at].quorum.read_level, both.modes()[at].quorum.write_level);
     assert_eq!(levels(0), (None, Some(Level::All)));
     assert_eq!(levels(1), (None, Some(Level::LocalQuorum(0))));
     assert_eq!(levels(2), (Some(Level::One), Some(Level::All)));
-    let address = "v=1&s=cassandra-racks&repl=leaderless&wl=all&wl2=local-quorum&rl3=one";
+    let address = "v=2&s=cassandra-racks&repl=leaderless&wl=all&wl2=local-quorum&rl3=one";
     assert_eq!(both.address(), address);
 }
 
 #[test]
 fn settings_of_removed_nodes_are_dropped_from_the_address() {
-    let three = "v=1&s=cassandra-racks&nodes=3&repl=leader";
+    let three = "v=2&s=cassandra-racks&nodes=3&repl=leader";
     let parsed = parse(&format!("{three}&skew=n9.30ms"));
     assert_eq!(parsed.problems.len(), 1);
     let parsed = parse(&format!("{three}&do=5.kill.n9_6.kill.n1_3s.kill.n1"));

@@ -1,19 +1,17 @@
-//! The mechanisms of behaviour 4, in cases that no recording has.
+//! The mechanisms of real systems, in cases that no recording has.
 
 use quorate_model::{
     consistency,
     real_systems::{SYSTEMS, SystemConfig, Values},
     results::Simulation,
-    scenario::{Edit, parse},
     trace::{EventKind, Outcome, Trace},
 };
 
 const SECOND: u64 = 1_000_000_000;
 
 fn run(fields: &str) -> Trace {
-    let scenario = crate::scenario_at(&format!(
-        "v=1&s=blank&model=4&show=time&link=all.const.1ms&disk=all.1ms&{fields}"
-    ));
+    let scenario =
+        crate::scenario_at(&format!("v=2&s=blank&show=time&link=all.const.1ms&disk=all.1ms&{fields}"));
     Simulation::checked(&scenario, 0, None).expect("it can be simulated")
 }
 
@@ -61,11 +59,4 @@ fn two_galera_nodes_that_only_reach_a_third_never_both_commit_one_key() {
         assert!(trace.operations.iter().any(|op| op.outcome == Outcome::Ok), "{gap_ms}");
         assert!(consistency::lost(&trace).is_empty(), "{gap_ms}");
     }
-}
-
-#[test]
-fn choosing_a_system_on_the_page_brings_its_conduct_unless_the_link_has_it_already() {
-    let model =
-        |address| parse(address).scenario.with_edit(&Edit::set("sys", "redis")).unwrap().setting("model");
-    assert_eq!(["v=1&s=crash-modes&model=3", "v=1&s=crash-modes&model=3&sys=redis"].map(model), ["5", "3"]);
 }

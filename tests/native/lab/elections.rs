@@ -38,7 +38,7 @@ fn story(seed: u64, system: &str) -> String {
     let chance =
         format!("seed={seed}&tie={}&phase={}&link=all.uniform.1ms.40ms", 1 + seed % 3, 1 + seed % 99);
     format!(
-        "v=1&s=blank&model=5&show=time&{system}&nodes={nodes}&{chance}&timeout=3s&until=200s&do={}",
+        "v=2&s=blank&show=time&{system}&nodes={nodes}&{chance}&timeout=3s&until=200s&do={}",
         script.join("_")
     )
 }

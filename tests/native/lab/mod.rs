@@ -96,17 +96,6 @@ fn with_several_leaders_a_write_is_lost_if_a_node_lacks_it_and_no_client_replace
 }
 
 #[test]
-fn older_behaviour_keeps_its_runs_and_so_its_differences() {
-    for name in ["redis-pause", "patroni-pause", "kafka-controller-cut", "mongo-restart", "galera-isolated"] {
-        let mut old = story(name).0.clone();
-        let takes = old.compare().unwrap().real;
-        old.scenario = old.scenario.with_edit(&quorate_model::scenario::Edit::set("model", 3)).unwrap();
-        let simulated = quorate_lab::Summary::new(&old.simulated().unwrap(), &old.scenario);
-        assert!(takes.iter().all(|real| !simulated.disagreements(real).is_empty()), "{name}");
-    }
-}
-
-#[test]
 fn a_take_of_a_changed_story_is_refused() {
     let mut changed = story("redis-kill").0.clone();
     changed.scenario =
@@ -121,9 +110,8 @@ fn a_story_that_the_simulator_would_not_run_as_written_is_refused() {
         std::fs::write(&file, text).unwrap();
         Story::find(file.to_str().unwrap()).err().unwrap_or_default()
     };
-    assert_eq!(refusal("system: redis\nbehaviour: 4\nat 1 s Ann writes x = 1\n"), "");
-    assert!(refusal("system: redis\nbehaviour: 3\nat 1 s n1 crashes\n").contains("behaviour 4"));
-    assert!(refusal("system: cassandra\nbehaviour: 4\nat 1 s c1 cancels\n").contains("one leader"));
+    assert_eq!(refusal("system: redis\nat 1 s Ann writes x = 1\n"), "");
+    assert!(refusal("system: cassandra\nat 1 s c1 cancels\n").contains("one leader"));
     assert!(Story::find("nowhere/redis-pause.txt").is_err());
 }
 

@@ -2,7 +2,7 @@
 
 use super::{STORIES, story};
 use quorate_lab::{
-    Comparison, Story, Summary,
+    Beside, Comparison, Story, Summary,
     incidents::{Recording, pack, story_name},
 };
 use quorate_model::{
@@ -12,19 +12,18 @@ use quorate_model::{
 };
 use quorate_recorded::recorded;
 use quorate_test_kit::golden;
-use quorate_tool_systems::systems::Trial;
 use std::{collections::BTreeSet, fmt::Write};
 
 fn stories_of(system: Option<&System>) -> Vec<&'static Story> {
     STORIES.iter().map(|(story, _)| story).filter(|story| story.system() == system).collect()
 }
 
-fn scenario(system: &System, incident: &Incident) -> Scenario {
-    Trial::read(&format!("sys={}&what={}&model=4", system.id, incident.id)).scenario()
+fn scenario(system: &'static System, incident: &Incident) -> Scenario {
+    quorate_model::scenario::parse(&incident.address(system)).scenario
 }
 
 /// True if the incident needs a power failure that empties the page cache, a delay, or a failover tool for `MySQL`.
-fn is_beyond_the_lab(system: &System, incident: &Incident) -> bool {
+fn is_beyond_the_lab(system: &'static System, incident: &Incident) -> bool {
     let scenario = scenario(system, incident);
     let script = scenario.experiment().script_lines();
     let crashes = script.iter().filter(|line| matches!(line.verb, Verb::Crash(_)));
@@ -161,12 +160,24 @@ fn the_table_of_the_accuracy_page_comes_from_the_recordings() {
 }
 
 #[test]
-fn each_recorded_system_opens_with_an_incident_whose_recording_shows_what_the_headline_says() {
-    for system in SYSTEMS.iter().filter(|system| !stories_of(Some(system)).is_empty()) {
-        let trial = Trial::read(&format!("sys={}&model=5", system.id));
-        let recording = Recording::of(system, trial.incident).unwrap_or_else(|| panic!("{system:?}"));
-        let trace = quorate_model::results::Runner::new(&trial.scenario(), 0).unwrap().trace().unwrap();
-        let has_real_loss = recording.take.seen.requests.iter().any(|request| request.is_lost);
-        assert_eq!(has_real_loss, !quorate_model::consistency::lost(&trace).is_empty(), "{system:?}");
+fn the_playground_finds_the_recording_of_each_recorded_incident() {
+    let mut found = 0;
+    for system in SYSTEMS {
+        for incident in system.incidents() {
+            let Some(recording) = Recording::of(system, incident) else { continue };
+            let address = incident.address_with(&recording.chosen);
+            let beside = |more: &str| {
+                let scenario = quorate_model::scenario::parse(&format!("{address}{more}")).scenario;
+                let trace = quorate_model::results::Runner::new(&scenario, 0).unwrap().trace().unwrap();
+                Beside::of(&scenario, &trace)
+            };
+            assert!(
+                matches!(beside("&theme=dark"), Some(Beside::Same(pair)) if pair.recording == recording),
+                "{address}"
+            );
+            assert!(beside("&loss=1pct").is_none(), "{address}");
+            found += 1;
+        }
     }
+    assert!(found > 80, "{found}");
 }

@@ -14,7 +14,7 @@ use quorate_model::{load::LoadRun, scenario::Scenario};
 const ONE_NODE: &str = "nodes=1&parts=1&rf=1";
 
 fn scenario(settings: &str) -> Scenario {
-    crate::scenario_at(&format!("v=1&s=quarter&{settings}"))
+    crate::scenario_at(&format!("v=2&s=quarter&{settings}"))
 }
 
 fn run(settings: &str) -> LoadRun {

@@ -9,7 +9,7 @@ use quorate_model::{
 };
 
 fn trace(settings: &str) -> Trace {
-    let scenario = scenario(&format!("show=time&repl=leader&model=2&detect=none&{settings}"));
+    let scenario = scenario(&format!("show=time&repl=leader&detect=none&{settings}"));
     Simulation::new(&scenario, 0).expect("a simulation").trace().clone()
 }
 

@@ -3,7 +3,7 @@
 use quorate_model::load::{LoadRun, Sample};
 
 fn run(fields: &str) -> LoadRun {
-    let scenario = crate::scenario_at(&format!("v=1&{fields}"));
+    let scenario = crate::scenario_at(&format!("v=2&{fields}"));
     LoadRun::new(&scenario, &scenario.experiment().cases()[0])
 }
 
@@ -22,11 +22,6 @@ fn more_leaders_share_the_requests_but_take_no_more_writes() {
     }
     assert_eq!(percents(&last("s=more-leaders")), [117; 3]);
     assert_eq!(percents(&last("s=more-leaders&repl=leader")), [150, 95, 95]);
-}
-
-#[test]
-fn before_behaviour_5_every_partition_has_one_leader() {
-    assert_eq!(run("s=more-leaders&model=4"), run("s=more-leaders&repl=leader"));
 }
 
 #[test]
@@ -66,14 +61,10 @@ fn a_repair_takes_longer_with_more_tokens() {
 }
 
 #[test]
-fn a_pause_builds_a_queue_since_behaviour_5() {
-    let worst_s = |model| {
-        run(&format!("s=celebrity&surge=0&model={model}&do=60s.pause.n1.3s"))
-            .p99s()
-            .into_iter()
-            .fold(0.0, f64::max)
-    };
-    assert!(worst_s(4) < 0.01 && worst_s(5) > 1.0);
+fn a_pause_builds_a_queue() {
+    let worst_s =
+        |script| run(&format!("s=celebrity&surge=0&do={script}")).p99s().into_iter().fold(0.0, f64::max);
+    assert!(worst_s("none") < 0.01 && worst_s("60s.pause.n1.3s") > 1.0);
 }
 
 #[test]

@@ -2,7 +2,7 @@ use quorate_model::{consistency::Merges, results::Simulation, scenario::parse};
 
 #[test]
 fn each_letter_of_a_merged_text_names_the_leader_that_inserted_it() {
-    let scenario = parse("v=1&s=train").scenario;
+    let scenario = parse("v=2&s=train").scenario;
     let simulation = Simulation::with_several_leaders(&scenario, scenario.modes()[0].clone(), None).unwrap();
     let trace = simulation.trace();
     let letters = Merges::new(trace).all.last().unwrap().letters(trace);

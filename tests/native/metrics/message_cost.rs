@@ -7,7 +7,7 @@ use quorate_model::{
 
 /// The message and operation counts, first for writes and then for reads.
 fn costs(fields: &str) -> [(u32, u32); 2] {
-    let scenario = parse(&format!("v=1&{fields}&do=2.put.x.1_40.get.x_60.get.x&until=100ms")).scenario;
+    let scenario = parse(&format!("v=2&{fields}&do=2.put.x.1_40.get.x_60.get.x&until=100ms")).scenario;
     let simulation = Simulation::new(&scenario, 0).expect("a run");
     [Operations::Writes, Operations::Reads].map(|operations| {
         let cost = MessageCost::of(simulation.trace(), operations);
@@ -19,7 +19,7 @@ fn costs(fields: &str) -> [(u32, u32); 2] {
 fn every_message_for_an_operation_counts() {
     // Each write takes a request and a response. In between, the leader sends the write to two followers, and both confirm
     // it.
-    let leader = "nodes=3&repl=leader&show=time&ack=semi.1&model=2";
+    let leader = "nodes=3&repl=leader&show=time&ack=semi.1";
     assert_eq!(costs(leader), [(6, 1), (4, 2)]);
     // With a quorum, a read costs as much as a write. One of the three replicas coordinates and asks the other two.
     let quorum = "nodes=3&repl=leaderless&show=time&repair=none";
@@ -31,7 +31,7 @@ fn every_message_for_an_operation_counts() {
 #[test]
 fn confirming_a_new_leader_or_a_snapshot_does_not_count() {
     let messages = |example: &str| {
-        let simulation = Simulation::new(&parse(&format!("v=1&s={example}&model=3")).scenario, 0).unwrap();
+        let simulation = Simulation::new(&parse(&format!("v=2&s={example}")).scenario, 0).unwrap();
         MessageCost::of(simulation.trace(), Operations::Writes).messages
     };
     assert_eq!(["leader-follower", "join"].map(messages), [8 + 6, 4 + 6]);
@@ -39,7 +39,7 @@ fn confirming_a_new_leader_or_a_snapshot_does_not_count() {
 
 #[test]
 fn confirming_a_snapshot_does_not_count_after_earlier_entries_either() {
-    let address = "v=1&nodes=3&repl=leader&show=time&link=all.const.1ms&disk=all.1ms&beat=50ms&detect=timeout.400ms\
+    let address = "v=2&nodes=3&repl=leader&show=time&link=all.const.1ms&disk=all.1ms&beat=50ms&detect=timeout.400ms\
                        &ack=semi.1&keep=64&load=sequential&keys=4&until=1500ms&do=20.kill.n3_1400.up.n3";
     let simulation = Simulation::new(&parse(address).scenario, 0).unwrap();
     let trace = simulation.trace();
@@ -59,7 +59,7 @@ fn confirming_a_snapshot_does_not_count_after_earlier_entries_either() {
 #[test]
 fn refused_requests_do_not_count() {
     let reads = |mode| {
-        let simulation = Simulation::new(&parse("v=1&s=guide-004&model=3").scenario, mode).unwrap();
+        let simulation = Simulation::new(&parse("v=2&s=guide-004").scenario, mode).unwrap();
         let MessageCost { operations, messages } = MessageCost::of(simulation.trace(), Operations::Reads);
         (operations, messages)
     };

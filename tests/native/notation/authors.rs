@@ -117,7 +117,7 @@ fn only_an_empty_run_or_an_authors_setup_is_an_architecture_by_itself() {
         (yes.iter().find(|text| !is_architecture(text)), no.into_iter().find(is_architecture)),
         (None, None)
     );
-    let empty_run = parse("v=1&s=blank&repl=leader&model=3&show=time").scenario;
+    let empty_run = parse("v=2&s=blank&repl=leader&show=time").scenario;
     assert!(!empty_run.is_drawn_as_architecture());
     assert_eq!(from_text(&to_text(&empty_run)).scenario, Some(empty_run));
 }

@@ -113,7 +113,7 @@ proptest! {
             let (one, other) = (one.index(lines.len()), other.index(lines.len()));
             lines.swap(one, other);
         }
-        let there = parse(&format!("v=1&s=blank-leader&do={}", lines.join("_"))).scenario;
+        let there = parse(&format!("v=2&s=blank-leader&do={}", lines.join("_"))).scenario;
         prop_assert_eq!(there.experiment().script_lines().len(), lines.len());
         prop_assert_eq!(scenario(&to_text(&there)), there);
     }

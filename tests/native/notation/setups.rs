@@ -49,12 +49,12 @@ fn system_lines(system: usize, (version, settings): &(Index, Vec<(Index, Index)>
         let (setting, before) = (setting.get(&offered), chosen.clone());
         chosen.set(setting.key, value.get::<String>(&setting.offered())).expect("an offered value");
         let [sys, set] = chosen.address();
-        if set.contains("n3") || !parse(&format!("v=1&sys={sys}&set={set}")).problems.is_empty() {
+        if set.contains("n3") || !parse(&format!("v=2&sys={sys}&set={set}")).problems.is_empty() {
             chosen = before;
         }
     }
     let [sys, set] = chosen.address();
-    to_text(&parse(&format!("v=1&s=blank&sys={sys}&set={set}&model=5&until=2s&show=time")).scenario)
+    to_text(&parse(&format!("v=2&s=blank&sys={sys}&set={set}&until=2s&show=time")).scenario)
         .lines()
         .filter(|line| !line.starts_with("view") && !line.starts_with("data centres"))
         .fold(String::new(), |all, line| all + line + "\n")

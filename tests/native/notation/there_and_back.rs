@@ -46,13 +46,13 @@ fn spelled_out(example: &Scenario) -> String {
         .filter(|key| !key.ends_with('1'))
         .map(|key| (example.setting(&key), key))
         .filter(|(value, _)| !value.is_empty());
-    fields.fold("v=1&s=blank".into(), |all, (value, key)| format!("{all}&{key}={value}"))
+    fields.fold("v=2&s=blank".into(), |all, (value, key)| format!("{all}&{key}={value}"))
 }
 
 #[test]
 fn every_example_survives_by_name_and_spelled_out() {
     let all = || preset::all().chain(preset::blanks());
-    assert_all(all().map(|it| format!("v=1&s={}", it.id)), 167);
+    assert_all(all().map(|it| format!("v=2&s={}", it.id)), 167);
     assert_all(all().map(|it| spelled_out(&it.scenario())), 167);
 }
 
@@ -69,7 +69,7 @@ fn every_example_is_written_out_with_its_names_and_its_results() {
         (names, tables.map(|table| (table.csv)()).collect::<Vec<_>>())
     };
     for example in bulk::sample(preset::all(), 6).chain(preset::blanks()) {
-        let opened = example.scenario().opened();
+        let opened = example.scenario();
         let text = to_text(&notation::written_out(&opened));
         assert!(
             !text.contains("example:") && !text.contains("setup:\nsetup") && !text.contains("setup:\n\n"),
@@ -81,7 +81,7 @@ fn every_example_is_written_out_with_its_names_and_its_results() {
 
 #[test]
 fn a_value_that_is_also_a_joining_word_survives() {
-    assert_all(["v=1&s=old-routers&verify=after".into()], 1);
+    assert_all(["v=2&s=old-routers&verify=after".into()], 1);
 }
 
 #[test]
@@ -100,7 +100,7 @@ fn every_offered_value_survives() {
     assert_all(
         SETTINGS
             .iter()
-            .flat_map(|it| values(it).into_iter().map(|value| format!("v=1&s=blank&{}={value}", it.key))),
+            .flat_map(|it| values(it).into_iter().map(|value| format!("v=2&s=blank&{}={value}", it.key))),
         500,
     );
 }
@@ -117,10 +117,10 @@ fn every_setting_and_incident_of_every_system_survives() {
                 let mut chosen = usual.clone();
                 chosen.set(setting.key, &value).expect("an offered value");
                 let [sys, set] = chosen.address();
-                addresses.push(format!("v=1&s=blank&sys={sys}&set={set}"));
+                addresses.push(format!("v=2&s=blank&sys={sys}&set={set}"));
                 addresses.extend(
                     (*version == SystemConfig::new(system).version())
-                        .then(|| format!("v=1&s=blank&sys={sys}&set2={set}")),
+                        .then(|| format!("v=2&s=blank&sys={sys}&set2={set}")),
                 );
             }
         }
@@ -208,9 +208,9 @@ fn an_address_is_not_taken_for_a_text() {
     for address in [
         "",
         "s=ring",
-        "v=1&s=ring",
-        "#v=1&s=ring&names=a b",
-        "https://a.org/play/#v=1",
+        "v=2&s=ring",
+        "#v=2&s=ring&names=a b",
+        "https://a.org/play/#v=2",
         "/play/?s=ring",
         "nodes=5",
         " s=ring\n",
@@ -307,7 +307,7 @@ proptest! {
         example in select(preset::all().filter(|it| it.scenario().now().nodes().len() < 50).map(|it| it.id).chain(["blank"; 60]).collect::<Vec<_>>()),
         edits in vec(prop_oneof![3 => any::edit(), 1 => words()], 1..8),
     ) {
-        let start = parse(&format!("v=1&s={example}")).scenario;
+        let start = parse(&format!("v=2&s={example}")).scenario;
         let edited = edits.iter().fold(start, |it, edit| it.with_edit(edit).unwrap_or(it));
         let result = there_and_back(&parse(&edited.address()).scenario);
         prop_assert!(result.is_ok(), "{}", result.unwrap_err());

@@ -36,7 +36,7 @@ fn choice<'a>(choices: &'a [Choice], label: &str) -> &'a [Edit] {
 
 #[test]
 fn a_rate_is_dragged_and_a_node_is_pressed() {
-    let start = parse("v=1&s=blank-traffic").scenario;
+    let start = parse("v=2&s=blank-traffic").scenario;
     let board = board(&hot_spots::BOARD, &start);
     let dragged = after_drag(&start, &target(&board, "at 30 s hot gets 400 reads/s"), (0.0, -42.0));
     assert!(
@@ -52,7 +52,7 @@ fn a_rate_is_dragged_and_a_node_is_pressed() {
 
 #[test]
 fn the_switch_moves_but_not_before_the_copy_is_done() {
-    let start = parse("v=1&s=blank-move").scenario;
+    let start = parse("v=2&s=blank-move").scenario;
     let switch = target(&board(&moving::BOARD, &start), "The switch");
     assert!(after_drag(&start, &switch, (120.0, 0.0)).starts_with("Writes waited 300 ms"));
     assert!(
@@ -63,7 +63,7 @@ fn the_switch_moves_but_not_before_the_copy_is_done() {
 
 #[test]
 fn a_side_of_the_payment_crashes_by_its_menu() {
-    let start = parse("v=1&s=blank-payment").scenario;
+    let start = parse("v=2&s=blank-payment").scenario;
     let groups = target(&board(&commit::BOARD, &start), "West").groups;
     assert!(
         after(&start, choice(&groups[0].1, "after the vote")).starts_with("West crashed after voting yes")
@@ -82,7 +82,7 @@ fn every_choice_of_the_examples_leads_to_a_story() {
         ("kept-promise", &commit::BOARD),
     ];
     for (id, view) in examples {
-        let start = parse(&format!("v=1&s={id}")).scenario;
+        let start = parse(&format!("v=2&s={id}")).scenario;
         let (board, suggestions) = (board(view, &start), (view.view.suggestions)(&results(&start)));
         let menus = board
             .targets

@@ -8,7 +8,7 @@ use quorate_model::{
 };
 
 fn load(example: &str) -> LoadRun {
-    let scenario = parse(&format!("v=1&s={example}")).scenario;
+    let scenario = parse(&format!("v=2&s={example}")).scenario;
     LoadRun::new(&scenario, &scenario.experiment().cases()[0])
 }
 

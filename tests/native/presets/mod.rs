@@ -18,7 +18,7 @@ fn run(id: &str) -> Run {
 }
 
 fn headline(example: &str) -> String {
-    let scenario = crate::scenario_at(&format!("v=1&s={example}"));
+    let scenario = crate::scenario_at(&format!("v=2&s={example}"));
     let results = catalog::results_for(Shared::new(Run::new(scenario)));
     let headline = (catalog::shown_views(results.run.scenario()).next().expect("a view").headline)(&results);
     format!("{} {}", headline.title, headline.second).replace('\u{202f}', " ")

@@ -10,7 +10,7 @@ use quorate_model::{
 const COPY_S: f64 = 204_800.0 / 120.0;
 
 fn moved(example: &str) -> MoveRun {
-    MoveRun::new(&Setup::new(&parse(&format!("v=1&s={example}")).scenario))
+    MoveRun::new(&Setup::new(&parse(&format!("v=2&s={example}")).scenario))
 }
 
 fn audit(example: &str) -> Audit {

@@ -3,8 +3,8 @@
 use super::{headline, run, the_document_says, the_page_says};
 use quorate_model::{
     metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS, Lag},
-    results::{Run, Runner, Simulation, Theory},
-    scenario::{Edit, Pane, preset},
+    results::{Run, Simulation, Theory},
+    scenario::{Pane, preset},
     trace::{Actor, Outcome, Trace},
     util::{NodeId, PartitionId},
 };
@@ -74,35 +74,8 @@ fn write_latency_matches_theory_for_each_k_of_three() {
     for rule in
         ["ack=remote-write", "ack=remote-apply", "store=system", "flush=50ms", "giveup=20ms", "lag=1s"]
     {
-        let scenario = quorate_model::scenario::parse(&format!("v=1&s=slowest-of-three&{rule}")).scenario;
+        let scenario = quorate_model::scenario::parse(&format!("v=2&s=slowest-of-three&{rule}")).scenario;
         assert!(Theory::new(&scenario, 0).is_none(), "{rule} changes what a write waits for");
-    }
-}
-
-/// The page opens examples with a later behaviour than old links have, and so does a pasted text. The quoted numbers must hold there too.
-#[test]
-fn examples_give_the_same_answers_in_both_versions_of_behaviour() {
-    for preset in preset::all().filter(|preset| {
-        preset.scenario().experiment().traits().pane.is_some_and(|pane| preset.scenario().shows(pane))
-    }) {
-        let scenario = preset.scenario();
-        let newer = scenario
-            .with_edit(&Edit::set("model", scenario.setting("model").max("3".into())))
-            .expect("a version");
-        for mode in 0..Runner::setups(&scenario) {
-            let [one, other] = [&scenario, &newer].map(|scenario| {
-                let play = Runner::new(scenario, mode).expect("a setup");
-                let played = play.run().expect("a run");
-                let trace = played.trace();
-                let answers = trace
-                    .operations
-                    .iter()
-                    .map(|op| (op.outcome, op.result.map(|text| trace.texts.get(text).to_owned())));
-                let verdicts = played.judged.verdicts.iter().map(|verdict| (verdict.rule, verdict.is_ok()));
-                (answers.collect::<Vec<_>>(), verdicts.collect::<Vec<_>>())
-            });
-            assert_eq!(one, other, "{} in mode {}", preset.id, mode + 1);
-        }
     }
 }
 
@@ -115,7 +88,7 @@ fn a_reader_can_crash_any_node_at_any_time() {
         let is_short = until_ms <= 1_000 && !scenario.experiment().script_lines().is_empty();
         for node in scenario.now().nodes().iter().take(3).filter(|_| is_short) {
             for at_ms in [1, 3, 5, 7].map(|eighths| until_ms * eighths / 8) {
-                let example = format!("{}&model=3&do={script}_{at_ms}.kill.{}", preset.id, node.id);
+                let example = format!("{}&do={script}_{at_ms}.kill.{}", preset.id, node.id);
                 assert!(!headline(&example).starts_with(' '), "{example} has no headline");
             }
         }

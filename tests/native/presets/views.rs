@@ -51,7 +51,7 @@ fn examples_open_a_view_that_suits_them_and_place_all_copies() {
 
 #[test]
 fn shuffling_leaves_time_for_the_elections_that_it_causes() {
-    let mut scenario = parse("v=1&s=raft").scenario;
+    let mut scenario = parse("v=2&s=raft").scenario;
     for _ in 0..20 {
         let results = catalog::results_for(Shared::new(Run::new(scenario.clone())));
         let title = (elections::VIEW.headline)(&results).title;

@@ -24,7 +24,7 @@ const MS: u64 = 1_000_000;
 
 /// Simulates an address. `fields` omits the version and the protocol.
 fn simulate(fields: &str) -> ConsensusRun {
-    let run = ConsensusRun::new(&crate::scenario_at(&format!("v=1&repl=raft&{fields}")), None).unwrap();
+    let run = ConsensusRun::new(&crate::scenario_at(&format!("v=2&repl=raft&{fields}")), None).unwrap();
     assert_eq!(run.breach, None, "{fields}");
     run
 }

@@ -16,7 +16,7 @@ use quorate_model::{
 use quorate_tests::swarm::raft::address;
 
 fn example(id: &str) -> ConsensusRun {
-    ConsensusRun::new(&parse(&format!("v=1&s={id}")).scenario, None).unwrap()
+    ConsensusRun::new(&parse(&format!("v=2&s={id}")).scenario, None).unwrap()
 }
 
 fn verdict(run: &ConsensusRun, rule: Guarantee) -> Verdict {

@@ -36,7 +36,7 @@ proptest! {
     fn only_a_node_that_joins_or_leaves_moves_data(
         cluster in select(CLUSTERS), changes in changes(), rule in select(vec!["balanced", "balanced.1", "balanced.2"]),
     ) {
-        let mut run = Run::new(parse(&format!("v=1&s=cassandra-16&nodes0=4&{cluster}&alloc={rule}")).scenario);
+        let mut run = Run::new(parse(&format!("v=2&s=cassandra-16&nodes0=4&{cluster}&alloc={rule}")).scenario);
         for change in changes {
             let nodes = run.scenario().now().nodes();
             let edit = change.map_or(Edit::AddNode, |index| Edit::RemoveNode(nodes[index % nodes.len()].id));

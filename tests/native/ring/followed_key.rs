@@ -48,7 +48,7 @@ fn clusters() -> impl Strategy<Value = String> {
         let all: Vec<String> = numbered().map(|(id, (dc, rack, _))| format!("d{dc}.r{}.n{id}", dc * 3 + rack)).collect();
         let down: Vec<String> = numbered().filter(|(_, node)| node.2).map(|(id, _)| format!("n{id}")).collect();
         format!(
-            "v=1&s=ring&nodes={}&nodes0={}&down={}&scheme={scheme}&place={place}&rf={rf}&vnodes={vnodes}&pick=k{key}{}",
+            "v=2&s=ring&nodes={}&nodes0={}&down={}&scheme={scheme}&place={place}&rf={rf}&vnodes={vnodes}&pick=k{key}{}",
             all.join("_"),
             all[..all.len() - usize::from(has_grown)].join("_"),
             if down.is_empty() { "none".into() } else { down.join("-") },
@@ -143,7 +143,7 @@ proptest! {
 }
 
 fn why(fields: &str) -> String {
-    ring::why_text(&Run::with(Engines::NONE, scenario("v=1&s=quarter&show=ring", fields)))
+    ring::why_text(&Run::with(Engines::NONE, scenario("v=2&s=quarter&show=ring", fields)))
 }
 
 #[test]

@@ -8,7 +8,7 @@ use quorate_model::{
 };
 
 fn run(fields: &str) -> Run {
-    let parsed = parse(&format!("v=1&s=quarter&scheme=mod&{fields}"));
+    let parsed = parse(&format!("v=2&s=quarter&scheme=mod&{fields}"));
     assert_eq!(parsed.problems, vec![]);
     Run::new(parsed.scenario)
 }

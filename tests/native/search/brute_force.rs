@@ -196,7 +196,7 @@ fn with_several_leaders_or_raft_the_search_counts_what_brute_force_counts() {
 #[test]
 #[ignore = "takes minutes"]
 fn every_example_counts_what_brute_force_counts() {
-    for example in quorate_model::search::EXAMPLES.iter().filter(|example| example.id != "sloppy-quorum") {
+    for example in super::EXAMPLES.iter().filter(|example| example.id != "sloppy-quorum") {
         compare(example.id, example.kinds, example.window_ms);
     }
 }

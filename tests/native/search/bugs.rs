@@ -47,7 +47,7 @@ fn case(line: &str, shared: &str) -> Option<Case> {
     let is_overridden =
         |field: &str| own.split('&').any(|other| other.split('=').next() == field.split('=').next());
     let fields: Vec<&str> = shared.split('&').filter(|field| !is_overridden(field)).collect();
-    let scenario = crate::scenario_at(&format!("v=1&{}&{own}", fields.join("&")));
+    let scenario = crate::scenario_at(&format!("v=2&{}&{own}", fields.join("&")));
     let times: Vec<u64> = times.split(' ').filter_map(|ms| Some(ms.parse::<u64>().ok()? * MS)).collect();
     let [from_ns, to_ns, step_ns, duration_ns] = times.try_into().ok()?;
     let kind = |name| FailureKind::words().into_iter().find(|(word, _)| *word == name).map(|(_, kind)| kind);

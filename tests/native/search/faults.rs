@@ -20,7 +20,7 @@ use std::{
 };
 
 fn question(example: &str, property: FaultProperty) -> FaultQuestion {
-    FaultQuestion::new(crate::scenario_at(&format!("v=1&s={example}")), property)
+    FaultQuestion::new(crate::scenario_at(&format!("v=2&s={example}")), property)
 }
 
 fn run(question: &FaultQuestion) -> (Option<FaultStory>, Report) {

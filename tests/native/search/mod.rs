@@ -2,13 +2,14 @@
 
 mod brute_force;
 mod bugs;
+mod examples;
 mod faults;
 mod known_answers;
-mod paused_primary;
 mod stories;
 
+use examples::{EXAMPLES, Example};
 use quorate_model::{
-    search::{Example, Property, Question, Report, Story, search},
+    search::{Property, Question, Report, Story, search},
     util::at_once,
 };
 use std::cell::RefCell;

@@ -5,10 +5,7 @@ use quorate_model::{
     consistency::Guarantee,
     results::{ConsensusRun, Simulation},
     scenario::{Edit, Replication, Scenario, parse},
-    search::{
-        EXAMPLES, Ending, FailureKind, Phase, Price, Property, Question, Remedy, Report, remedies,
-        remedy_pairs, search,
-    },
+    search::{Ending, FailureKind, Phase, Price, Property, Question, Remedy, Report, remedies, search},
     util::{Digest, Named, Pace, at_once},
 };
 use std::{
@@ -36,8 +33,8 @@ fn names(remedies: &[Remedy]) -> Vec<String> {
 #[test]
 fn links_replay_their_stories_and_have_no_needless_line() {
     let mut stories = 0;
-    for example in EXAMPLES {
-        assert_eq!(parse(&format!("v=1&{}", example.params)).problems, [], "{}", example.id);
+    for example in super::EXAMPLES {
+        assert_eq!(parse(&format!("v=2&{}", example.params)).problems, [], "{}", example.id);
         let property = example.properties[0];
         let Some(story) = run(&example.question(property)).story else { continue };
         let link = parse(&story.scenario.address());
@@ -57,7 +54,7 @@ fn links_replay_their_stories_and_have_no_needless_line() {
             assert_ne!(ending(&shorter, guarantee), Ending::Violated, "{} {line}", example.id);
         }
     }
-    assert_eq!(stories, EXAMPLES.len() - 2, "only two examples keep their first property");
+    assert_eq!(stories, super::EXAMPLES.len() - 2, "only two examples keep their first property");
 }
 
 #[test]
@@ -140,21 +137,6 @@ fn a_setting_that_only_postpones_the_violation_is_no_remedy() {
     let slower = story.scenario.with_edit(&Edit::set("elect", "freshest")).unwrap();
     assert_eq!(endings(&slower), [Ending::Held, Ending::Violated]);
     assert!(found.iter().all(|remedy| endings(&remedy.scenario)[1] != Ending::Violated));
-}
-
-#[test]
-fn two_settings_are_offered_if_neither_is_enough() {
-    let mut question = question("no-fencing", "fresh-reads");
-    let edits = [Edit::set("reads", "any"), Edit::set("do", "70.put.x.1.c2_95.get.x.c1.n1")];
-    question.base = question.base.with_edits(&edits).unwrap();
-    let story = story(&question);
-    let singles = names(&at_once(async |pace| remedies(&question, &story, pace).await));
-    let pairs = at_once(async |pace| remedy_pairs(&question, &story, pace).await);
-    assert!(!pairs.is_empty(), "{singles:?}");
-    assert!(pairs.iter().all(|pair| ending(&pair.scenario, Guarantee::FreshReads) == Ending::Held));
-    assert!(
-        names(&pairs).iter().flat_map(|pair| pair.split('&')).all(|name| !singles.contains(&name.into()))
-    );
 }
 
 /// Runs a search in slices, and returns the progress after each.

@@ -1,14 +1,14 @@
 use quorate_model::protocol::leader_follower::{BUGS, Bug};
 use quorate_tests::swarm::{members, try_seed};
 
-/// For each planted bug, a seed that finds it and the property it violates. All of these seeds are below 14,000. `cargo xtask
+/// For each planted bug, a seed that finds it and the property it violates. All of these seeds are below 5,000. `cargo xtask
 /// swarm --bug NAME` finds more.
 const FOUND: [(Bug, u64, &str); 14] = [
     (Bug::AcknowledgeBeforePersisting, 127, "exactly-lost"),
     (Bug::ConfirmBeforePersisting, 1_228, "acknowledged-kept"),
     (Bug::PromoteLeastFar, 149, "acknowledged-kept"),
     (Bug::NoEpochCheck, 2_307, "acknowledged-kept"),
-    (Bug::BreakPromise, 13_822, "acknowledged-kept"),
+    (Bug::BreakPromise, 4_474, "acknowledged-kept"),
     (Bug::ForgetEpoch, 3_361, "leads"),
     (Bug::ApplyTwice, 0, "same-data"),
     (Bug::SkipGap, 7, "same-data"),

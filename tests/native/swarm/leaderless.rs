@@ -17,7 +17,7 @@ const FOUND: [(Bug, u64, &str); 11] = [
     (Bug::Overwrite, 4, "one-story"),
     (Bug::OneSibling, 13, "fresh-reads"),
     (Bug::RestartNumbering, 203, "keeps"),
-    (Bug::TrustDigest, 170, "fresh-reads"),
+    (Bug::TrustDigest, 267, "fresh-reads"),
     (Bug::SkipRepair, 11_346, "forward"),
     (Bug::ForgetHint, 1_123, "converges"),
     (Bug::PurgeAtOnce, 5, "fresh-reads"),

@@ -49,6 +49,6 @@ fn every_planted_bug_is_found() {
 
 #[test]
 fn the_judge_sees_the_writes_that_an_unfenced_partition_loses() {
-    let run = MoveRun::new(&Setup::new(&parse("v=1&s=old-routers").scenario));
+    let run = MoveRun::new(&Setup::new(&parse("v=2&s=old-routers").scenario));
     assert!(judge(&run).unwrap_err().contains("is missing"));
 }

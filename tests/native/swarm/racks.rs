@@ -59,7 +59,7 @@ fn rows_agree_with_what_survives_and_fit_a_desktop_and_a_phone() {
 #[test]
 fn a_picked_node_and_a_picked_partition_come_out_of_their_folds() {
     let (run, picks) =
-        (run("v=1&s=three-hundred"), Picks { units: vec![Unit::Node(NodeId(17))], partitions: vec![4_000] });
+        (run("v=2&s=three-hundred"), Picks { units: vec![Unit::Node(NodeId(17))], partitions: vec![4_000] });
     let wanted = [Spot::Member(Member::Node(16)), Spot::Row(vec![4_000])];
     for room in ROOMS {
         let shown = |picks: &Picks| {
@@ -78,11 +78,11 @@ fn the_judge_notices_the_picture_of_another_failure_or_another_cluster() {
         ("kafka-racks", ["down=r1", "isr=1", "parts=25", "rf=4"]),
     ];
     for (example, changes) in cases {
-        let drawn = run(&format!("v=1&s={example}"));
+        let drawn = run(&format!("v=2&s={example}"));
         let rows = Rows::new(&drawn, ROOMS[1], &Picks::default(), true, None).expect("racks");
         assert_eq!(judge(&drawn, &rows), Ok(()));
         for change in changes {
-            assert!(judge(&run(&format!("v=1&s={example}&{change}")), &rows).is_err(), "{change}");
+            assert!(judge(&run(&format!("v=2&s={example}&{change}")), &rows).is_err(), "{change}");
         }
     }
 }

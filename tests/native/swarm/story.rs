@@ -150,7 +150,7 @@ fn the_judge_notices_a_headline_about_another_fact_and_a_cause_without_a_row() {
     ];
     for spoil in spoilers {
         let mut told =
-            Told::new(&quorate_model::scenario::parse("v=1&s=lww-skew").scenario).expect("a story");
+            Told::new(&quorate_model::scenario::parse("v=2&s=lww-skew").scenario).expect("a story");
         assert_eq!(told.judge().and(headlines::agree(&told)), Ok(()));
         spoil(&mut told);
         assert!(told.judge().and(headlines::agree(&told)).is_err());

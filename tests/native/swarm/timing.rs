@@ -32,7 +32,7 @@ fn problems(name: &str, scenario: Scenario, change: impl Fn(Options) -> Options)
 
 #[test]
 fn every_example_agrees_with_its_run() {
-    let of_example = |id: &str| problems(id, parse(&format!("v=1&s={id}")).scenario, |options| options);
+    let of_example = |id: &str| problems(id, parse(&format!("v=2&s={id}")).scenario, |options| options);
     let all: Vec<Vec<String>> = preset::all().filter_map(|example| of_example(example.id)).collect();
     assert!(all.len() > 80, "{}", all.len());
     assert!(all.concat().is_empty(), "{}", all.concat().join("\n"));
@@ -55,9 +55,9 @@ fn three_hundred_drawn_scenarios_agree_with_their_runs() {
 
 #[test]
 fn the_judge_finds_the_picture_of_another_run() {
-    let one = results(parse("v=1&s=one-crash").scenario);
+    let one = results(parse("v=2&s=one-crash").scenario);
     for change in ["ack2=sync", "do=0.put.seat.12A.c1_31.kill.n1", "disk=all.2ms", "ship=0"] {
-        let other = results(parse(&format!("v=1&s=one-crash&{change}")).scenario);
+        let other = results(parse(&format!("v=2&s=one-crash&{change}")).scenario);
         let timing = Timing::new(&one, WIDTHS[0], |options| options);
         assert_eq!(timing.judge(), Ok(()));
         assert!(Timing { lanes: SequenceView::all_lanes(&other), ..timing }.judge().is_err(), "{change}");

@@ -37,7 +37,7 @@ pub fn address(seed: u64) -> String {
     let mut dice = Dice::new(seed, "swarm");
     let cast = Cast { nodes: dice.between(2, 5), clients: dice.between(1, 3) };
     let beat = *dice.one_of(&[10, 20, 40]);
-    let mut text = format!("v=1&nodes={}&repl=leader&show=time&seed={}", cast.nodes, seed % 1_000_000);
+    let mut text = format!("v=2&nodes={}&repl=leader&show=time&seed={}", cast.nodes, seed % 1_000_000);
     let log = *dice.one_of(&["row", "row", "wal", "statement"]);
     let timeout = beat * dice.between(2, 6) + dice.between(1, 20);
     rules(&mut dice, cast.nodes, beat, timeout, &mut text);
@@ -64,7 +64,7 @@ pub fn address(seed: u64) -> String {
     let (acts, until) = script(&mut dice, cast, timeout, (log == "statement", is_loaded));
     let _ = write!(text, "&until={until}ms&do={acts}");
     // Use a separate generator, so that all other random choices stay the same as in version 1.
-    behaviour(&mut Dice::new(seed, "behaviour"), cast.nodes, &mut text);
+    hardware(&mut Dice::new(seed, "behaviour"), cast.nodes, &mut text);
     patience(&mut Dice::new(seed, "patience"), &mut text);
     concern(&mut Dice::new(seed, "concern"), &mut text);
     standbys(&mut Dice::new(seed, "standbys"), cast.nodes, &mut text);
@@ -102,13 +102,12 @@ fn in_sync_replicas(dice: &mut Dice, text: &mut String) {
     }
 }
 
-/// Makes half of the clusters more realistic: for example, clients act like real drivers, and followers take time to apply their
-/// log.
-fn behaviour(dice: &mut Dice, nodes: u32, text: &mut String) {
+/// Gives half of the clusters another time to apply their log, and some a drifting clock or no deduplication.
+fn hardware(dice: &mut Dice, nodes: u32, text: &mut String) {
     if dice.chance(50) {
         return;
     }
-    let _ = write!(text, "&model=3&apply=all.{}us", dice.one_of(&[0, 100, 1_000, 10_000]));
+    let _ = write!(text, "&apply=all.{}us", dice.one_of(&[0, 100, 1_000, 10_000]));
     if dice.chance(20) {
         let _ = write!(text, "_n{}.{}ms", dice.between(1, nodes), dice.between(1, 60));
     }

@@ -166,7 +166,7 @@ fn draw(seed: u64) -> Case {
     let (rules, spare) = rules(kind, nodes, dice);
     let link = dice.pick(&["const.2ms", "exp.2ms", "exp.4ms"]);
     let rest = format!("seed={seed}&link=all.{link}&disk=all.1ms&timeout=60ms&until=1s");
-    let address = format!("v=1&s=hints&assign=none&{rules}&{rest}&do={}", script.join("_"));
+    let address = format!("v=2&s=hints&assign=none&{rules}&{rest}&do={}", script.join("_"));
     Case { kind, address, members, changes, dead, spare }
 }
 

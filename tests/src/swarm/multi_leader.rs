@@ -51,7 +51,7 @@ pub fn address(seed: u64) -> String {
     ];
     let options = options.map(|(key, values)| format!("{key}={}", pick(random, values))).join("&");
     format!(
-        "v=1&s=offline&show=leaders&repl=multi&nodes={nodes}&dcs={dcs}&seed={seed}&conflict={word}&detect={detect}&beat=15ms&{options}&link=all.uniform.1ms.9ms&until=300ms&do={}",
+        "v=2&s=offline&show=leaders&repl=multi&nodes={nodes}&dcs={dcs}&seed={seed}&conflict={word}&detect={detect}&beat=15ms&{options}&link=all.uniform.1ms.9ms&until=300ms&do={}",
         script.join("_")
     )
 }

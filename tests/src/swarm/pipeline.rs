@@ -35,7 +35,7 @@ pub fn address(seed: u64) -> String {
         }
     }
     format!(
-        "v=1&model=2&show=time&seed={seed}&sys=hdfs&set=call.{}_be.{}_st.4000&nodes={nodes}&clients=2&link=all.lognormal.7ms.80pct&disk=all.{}ms&timeout=60s&until=150s&do={}",
+        "v=2&show=time&seed={seed}&sys=hdfs&set=call.{}_be.{}_st.4000&nodes={nodes}&clients=2&link=all.lognormal.7ms.80pct&disk=all.{}ms&timeout=60s&until=150s&do={}",
         dice.one_of(&["hflush", "hsync"]),
         dice.chance(70),
         dice.between(1, 90),

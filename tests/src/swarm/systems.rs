@@ -81,19 +81,18 @@ pub fn address(system: &'static System, seed: u64) -> String {
     let [version, settings] = random_settings(system, &mut dice).address();
     let nodes = if system.id == "rds" { 2 } else { dice.between(2, 4) };
     let disk = dice.one_of(&[1, 10, 400]);
-    let model = *Dice::new(seed, "behaviour").one_of(&[2, 4 + seed % 2]);
     format!(
-        "v=1&model={model}&show=time&sys={version}&set={settings}&nodes={nodes}&clients=2&link=all.const.{}ms&disk=all.{disk}ms&timeout={}s&until={UNTIL_S}s&do={}",
+        "v=2&show=time&sys={version}&set={settings}&nodes={nodes}&clients=2&link=all.const.{}ms&disk=all.{disk}ms&timeout={}s&until={UNTIL_S}s&do={}",
         dice.between(1, 40),
         dice.between(1, 30),
-        script(&mut dice, nodes, model >= 4)
+        script(&mut dice, nodes)
     )
 }
 
 /// Picks a random version of the system, and changes some settings to values that the page offers.
 fn random_settings(system: &'static System, dice: &mut Dice) -> SystemConfig {
     let version = dice.one_of::<&str>(system.versions).replace('.', "-");
-    let scenario = parse(&format!("v=1&sys={}.{version}", system.id)).scenario;
+    let scenario = parse(&format!("v=2&sys={}.{version}", system.id)).scenario;
     let mut chosen = scenario.modes()[0].system.clone().unwrap_or_else(|| SystemConfig::new(system));
     for setting in system.settings {
         if dice.chance(60) {
@@ -104,8 +103,7 @@ fn random_settings(system: &'static System, dice: &mut Dice) -> SystemConfig {
     chosen
 }
 
-/// Older versions don't simulate what some leaders do after a pause, so only the newest gets pauses.
-fn script(dice: &mut Dice, nodes: u32, has_pauses: bool) -> String {
+fn script(dice: &mut Dice, nodes: u32) -> String {
     let mut acts = Vec::new();
     for number in 1..=dice.between(5, 30) {
         let (at, key) = (dice.between(0, BUSY_S * 1_000), *dice.one_of(&["x", "x", "y"]));
@@ -121,7 +119,7 @@ fn script(dice: &mut Dice, nodes: u32, has_pauses: bool) -> String {
             4..=6 => format!("{at}.up.{node}"),
             7 => format!("{at}.cut.{node}.{}", others.join("-")),
             8 => format!("{at}.split.{node}-c1.{}-c2", others.join("-")),
-            9 if has_pauses => format!("{at}.pause.{node}.{}s", dice.between(1, 60)),
+            9 => format!("{at}.pause.{node}.{}s", dice.between(1, 60)),
             _ => format!("{at}.heal"),
         });
     }

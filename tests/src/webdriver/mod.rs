@@ -14,7 +14,7 @@
 //! use quorate_tests::webdriver::{Outcome, Page};
 //!
 //! fn a_node_can_be_added() -> Outcome {
-//!     let page = Page::open("v=1&s=ring")?;
+//!     let page = Page::open("v=2&s=ring")?;
 //!     page.find("button[name=add]")?.click()?;
 //!     assert_eq!(page.js("return document.querySelectorAll('[data-node]').length")?, 4);
 //!     page.check()

@@ -1,12 +1,8 @@
-//! The pages that simulate a design: "What can go wrong?" with the incidents of real systems, "Design review" and "Break a guarantee", and the forecast of a year.
+//! The pages that simulate a design: "What can go wrong?" with the check of a PostgreSQL server, and "Design review".
 
 pub mod asking;
-pub mod breaking;
-pub mod forecast;
+mod own_server;
 pub mod report;
-pub mod systems;
-mod told;
+mod setting_field;
 
-use quorate_kit::{chart, picture, text, tool, view};
-use quorate_story_figure as story;
-use quorate_timeline::timeline;
+use quorate_kit::{picture, text, tool, view};

@@ -22,7 +22,7 @@ pub(crate) fn query() -> String {
 pub(crate) fn set_query(query: &str) {
     let (location, old) = (window().location(), fragment());
     let hash = match old.strip_prefix('?') {
-        Some(fields) if fields.contains("v=1") => ["#", fields].concat(),
+        Some(fields) if fields.split('&').any(|field| field.starts_with("v=")) => ["#", fields].concat(),
         _ => location.hash().unwrap_or_default(),
     };
     let url = format!("{}{query}{hash}", location.pathname().unwrap_or_default());

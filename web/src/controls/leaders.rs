@@ -12,6 +12,5 @@ pub(super) fn rule(panel: &Panel<'_>) -> Html {
 /// A slider for the error of one leader's clock.
 pub(super) fn skew(panel: &Panel<'_>) -> Html {
     Comparison::of(panel.results)
-        .map(|comparison| field_of(panel, "skew", leaders::clock(&comparison.chosen)))
-        .unwrap_or_default()
+        .map_or_default(|comparison| field_of(panel, "skew", leaders::clock(&comparison.chosen)))
 }

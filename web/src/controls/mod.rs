@@ -180,7 +180,7 @@ fn field_of(panel: &Panel<'_>, name: &'static str, item: BarItem) -> Html {
 pub(crate) fn first_control(view: &View, panel: &Panel<'_>) -> Html {
     let groups = (view.controls)(panel.scenario());
     let first = groups.first().and_then(|group| group.keys.first());
-    first.map(|key| control(panel, key)).unwrap_or_default()
+    first.map_or_default(|key| control(panel, key))
 }
 
 fn control(panel: &Panel<'_>, key: &str) -> Html {

@@ -70,7 +70,7 @@ impl SentenceProps {
 
     pub(crate) fn compare_button(&self) -> Html {
         let button = |(label, compare): Comparison| html! { <button type="button" name="compare" onclick={compare.reform(|_| ())}>{ label }</button> };
-        self.comparison().map(button).unwrap_or_default()
+        self.comparison().map_or_default(button)
     }
 
     /// The lists that the sentence has no room for, as fields.

@@ -9,8 +9,6 @@ use quorate_figures::text::system_settings::{Row, rows};
 use quorate_model::{
     real_systems::{SYSTEMS, System, SystemConfig},
     scenario::Edit,
-    scenario::default_behaviour,
-    util::Named,
 };
 use yew::prelude::*;
 
@@ -37,16 +35,15 @@ pub(super) fn system(panel: &Panel<'_>, mode: usize, offered: &[&'static System]
         </Select>
     };
     let rows = chosen.as_ref().map_or_else(Vec::new, |chosen| rows(chosen, None));
-    let incident = chosen.as_ref().filter(|chosen| SYSTEMS.contains(&chosen.system())).map(|chosen| {
+    let question = chosen.as_ref().filter(|chosen| SYSTEMS.contains(&chosen.system())).map(|chosen| {
         let [system, set] = chosen.address();
-        let model = default_behaviour(true).id();
-        html! { <a href={format!("../systems/#sys={system}&set={set}&model={model}")}>{ format!("Try {} in a real incident", chosen.system().name) }</a> }
+        html! { <a href={format!("../systems/#v=2&s=blank&sys={system}&set={set}&symptom=all")}>{ format!("See what can go wrong with {}", chosen.system().name) }</a> }
     });
     html! {
         <>
             { labelled("system", "Real system", list) }
             { for chosen.iter().flat_map(|chosen| rows.iter().map(|row| setting(panel, mode, chosen, row))) }
-            { for incident }
+            { for question }
         </>
     }
 }

@@ -15,7 +15,7 @@ use yew::prelude::*;
 /// Returns `address`, or the opening example if it is empty.
 pub(super) fn or_start(address: &str) -> &str {
     // `xtask/src/page.rs` puts the picture of the same example into the page.
-    const START: &str = "v=1&s=booking";
+    const START: &str = "v=2&s=booking";
     if address.trim_start_matches(['#', '?']).is_empty() || address == super::present::QUERY {
         START
     } else {

@@ -37,8 +37,7 @@ pub(super) fn Drawer(DrawerProps { frame, controls, sentence, on_load }: &Drawer
     };
     let set_filter = filter.setter();
     let oninput = move |event: InputEvent| {
-        set_filter
-            .set(event.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default());
+        set_filter.set(event.target_dyn_into::<HtmlInputElement>().map_or_default(|input| input.value()));
     };
     let onkeydown = forward(on_tab, |event: KeyboardEvent| {
         (event.key() == "Escape" && !event.default_prevented() && !browser::has_open_dialog()).then_some(None)

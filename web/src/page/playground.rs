@@ -23,7 +23,6 @@ use crate::{
 };
 use gloo_events::{EventListener, EventListenerOptions};
 use quorate_figures::{Shared, catalog};
-use quorate_model::scenario::Asking;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

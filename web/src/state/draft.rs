@@ -157,7 +157,7 @@ mod tests {
     }
 
     fn start() -> State {
-        State::open("v=1&s=quarter")
+        State::open("v=2&s=quarter")
     }
 
     #[test]
@@ -190,7 +190,7 @@ mod tests {
     #[test]
     fn an_edit_of_a_written_out_example_is_a_change_to_it_but_a_new_text_is_not() {
         for example in bulk::sample(quorate_model::scenario::preset::all(), 6) {
-            let opened = example.scenario().opened();
+            let opened = example.scenario();
             let draft = Draft::new(None, &opened);
             let Action::Write(_, Some(read)) = draft.write(format!("# mine\n{}", draft.text)) else {
                 panic!()
@@ -199,7 +199,7 @@ mod tests {
         }
         let text = format!("{}copies: 2 # mine\n", draft(&start()).text);
         let edited = typing(&start(), &[&text]);
-        assert_eq!((edited.scenario().address().as_str(), draft(&edited).text), ("v=1&s=quarter&rf=2", text));
+        assert_eq!((edited.scenario().address().as_str(), draft(&edited).text), ("v=2&s=quarter&rf=2", text));
         let grown = draft(&edited.after(&Action::Edit(Edit::AddNode))).text;
         assert!(grown.contains("nodes: A, B, C, D, E\n") && grown.contains("# mine"), "{grown}");
         assert_eq!(typing(&edited, &[GOOD]).scenario().preset().id, "blank");
@@ -232,7 +232,7 @@ mod tests {
             assert_eq!(draft(&typed.after(&Action::Undo).after(&Action::Redo)).text, text);
             for action in [
                 Action::Reset,
-                Action::Load("v=1&s=quarter".into()),
+                Action::Load("v=2&s=quarter".into()),
                 Action::Edit(Edit::Preset(start().scenario().preset())),
                 Action::Edit(Edit::AddNode),
                 Action::Drag([Edit::AddNode].into()),

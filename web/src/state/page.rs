@@ -296,7 +296,7 @@ impl State {
 
     /// True if the cluster differs from the example's.
     pub fn is_changed(&self) -> bool {
-        !is_same_cluster(&self.scenario().unedited(), self.scenario())
+        !is_same_cluster(&self.scenario().example(), self.scenario())
     }
 
     #[must_use]
@@ -424,7 +424,7 @@ impl State {
     /// Opens a view's example, because it can't show the reader's scenario.
     fn open_instead(&mut self, example: &str, view: &str) {
         self.drag = None;
-        self.set(with(&LOOK[1..], self.scenario(), self.parse(example).scenario.opened()), None);
+        self.set(with(&LOOK[1..], self.scenario(), self.parse(example).scenario), None);
         self.notice = Some(format!(
             "“{view}” can’t show this scenario, so here is an example. Undo brings yours back."
         ));
@@ -445,7 +445,7 @@ impl State {
 
     fn reset(&mut self) {
         self.drag = None;
-        let example = self.scenario().example().opened();
+        let example = self.scenario().example();
         self.set(with(&LOOK, self.scenario(), example), None);
     }
 

@@ -4,6 +4,7 @@ use super::{
     ViewProps,
     causes::{Causes, Checks, Steps, WhatIfs},
     details::{Details, KeyFigure, fold},
+    recording::Recording,
     ring::{self, Companions},
     story::setups,
     tables::DataTables,
@@ -94,6 +95,7 @@ fn why(
                 { for headline.evidence().into_iter().map(sources) }
             </section>
             { for table.iter().map(setups) }
+            if is_first { <Recording results={results.clone()} /> }
             { own.edits }
             if is_first { <WhatIfs dispatch={dispatch.clone()} /> }
             if !suggestions.is_empty() { <section class="try"><h3 class="label">{ "Try next" }</h3><div class="row">{ choices("next", suggestions, dispatch) }</div></section> }

@@ -58,7 +58,7 @@ pub(super) fn Offer(OfferProps { view, state, results, dispatch, is_question, ro
         }
         Explained::Known(_) | Explained::Absent => {
             let first = (view.suggestions)(results).into_iter().next();
-            first.map(|choice| card(("next", "Try next"), &choice, None, dispatch)).unwrap_or_default()
+            first.map_or_default(|choice| card(("next", "Try next"), &choice, None, dispatch))
         }
     });
     html! { <div class={classes!("next", state.is_dragging().then_some("stale"), is_question.then_some("secret"))} aria-busy={is_pending.then_some("true")}>{ (*offer).clone() }</div> }

@@ -53,7 +53,7 @@ export function call(name, usual, unit, values) {
     prepare(size, quorate) {
       const given = values(size), [address] = given;
       // Most functions skip a setting that they can't read, and would then measure something else.
-      const [error] = typeof address === "string" && address.startsWith("v=1") ? quorate.parse(address).errors : [];
+      const [error] = typeof address === "string" && address.startsWith("v=2") ? quorate.parse(address).errors : [];
       if (error) throw new Error(`${name}: ${error.message}`);
       return () => quorate[exported](...given);
     },

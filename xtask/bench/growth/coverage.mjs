@@ -21,7 +21,7 @@ const WITHOUT_SIZE = [
  */
 export async function uncovered(dist, cases) {
   const { program } = await start(dist, "quorate");
-  const pictures = /type PictureName = (.*);/.exec(readFileSync(join(dist, "quorate.d.ts"), "utf8"))?.[1].match(/[\w-]+/g);
+  const pictures = /type PictureName = (.*);/.exec(readFileSync(join(dist, "module/quorate.d.ts"), "utf8"))?.[1].match(/[\w-]+/g);
   if (!pictures) throw new Error("quorate.d.ts has no type PictureName");
   const tools = readdirSync(join(dist, "programs")).filter((file) => file.endsWith("_bg.wasm"));
   const all = [

@@ -56,8 +56,6 @@ export const TOOLS = [
   use("keys", 10, "nodes", (n) => [["system=ketama"], ["nodes", list(n, (at) => `10.0.0.${at}:11211`).join("\n")]]),
   { ...use("keys: count many", 100_000, "keys", (n) => [["system=kafka&partitionsAfter=16"], ["keys", `user:{1..${n}}`]]), goal: 12 },
   { ...use("keys: count a list on a ring", 100_000, "keys", (n) => [["system=ketama"], ["keys", list(n, (at) => `user:${at}`).join("\n")]]), goal: 12 },
-  use("systems", 100, "lines of settings", (n) => [["sys=postgresql"], ["paste", list(n, (at) => `wal_sender_timeout = ${at + 1}s`).join("\n")]]),
-  use("systems: what can go wrong", 3, "nodes", (n) => [[`v=1&s=blank&sys=cassandra&nodes=${n}&symptom=all`]]),
-  use("break", 2, "writes", (n) =>
-    [[`v=1&s=single-node&until=50ms&do=${list(n, (at) => `${at + 2}.put.x.${at}`).join("_")}`]]),
+  use("systems", 100, "lines of settings", (n) => [[""], ["paste", list(n, (at) => `wal_sender_timeout = ${at + 1}s`).join("\n")]]),
+  use("systems: what can go wrong", 3, "nodes", (n) => [[`v=2&s=blank&sys=cassandra&nodes=${n}&symptom=all`]]),
 ];

@@ -78,7 +78,7 @@ async function* typed(visit) {
  * @returns {Record<string, (visit: Visit) => Actions>}
  */
 export function tasks(files, addressOf) {
-  files.add("/widget.html", '<!doctype html><meta charset="utf-8"><quorate-sim scenario="v=1&s=crash-modes"></quorate-sim><script type="module" src="embed.js"></script>');
+  files.add("/widget.html", '<!doctype html><meta charset="utf-8"><quorate-sim scenario="v=2&s=crash-modes"></quorate-sim><script type="module" src="embed.js"></script>');
   return {
     async* "Kafka text"(visit) {
       yield* opened(visit, `play/#${addressOf(KAFKA)}`);
@@ -86,7 +86,7 @@ export function tasks(files, addressOf) {
       yield* typed(visit);
     },
     async* "crash-modes"(visit) {
-      yield* opened(visit, "play/#v=1&s=crash-modes");
+      yield* opened(visit, "play/#v=2&s=crash-modes");
       yield* dragged(visit);
     },
     async* "Raft for real"(visit) {

@@ -7,7 +7,7 @@ import { PAINTED, median, stopwatch, until } from "./measure.mjs";
  * @typedef {import("./server.mjs").Site} Site
  */
 
-export const EXAMPLE = "v=1&s=crash-modes";
+export const EXAMPLE = "v=2&s=crash-modes";
 /** The first five warm up. */
 export const EDITS = Array.from({ length: 20 }, (_, at) => `do=2.put.x.1_13.put.x.2_23.put.x.3_${33_000 + 100 * at}us.kill.n1`);
 

@@ -26,7 +26,7 @@ fn contest() -> webdriver::Outcome<String> {
     page.go(&webdriver::site()?.url())?;
     let plain = PLAIN.replace("export ", "");
     let printed = page.js_async(&format!(
-        "{plain}\nconst {{ default: init, staleness }} = await import(new URL('quorate.js', location.href));\n\
+        "{plain}\nconst {{ default: init, staleness }} = await import(new URL('module/quorate.js', location.href));\n\
          await init();\nreturn contest(staleness);"
     ))?;
     Ok(printed.as_str().unwrap_or_default().to_owned())

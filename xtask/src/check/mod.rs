@@ -42,10 +42,9 @@ const AFTER_FIRST: &str = "These were the first tests. `cargo xtask test native`
     `cargo xtask test rest` runs all the rest.";
 
 /// These steps start at once, in the background. Much of their work can use only one core, and the steps before them use the other.
-const HEAD_STARTS: [(&str, Work); 4] = [
+const HEAD_STARTS: [(&str, Work); 3] = [
     ("clippy-wasm", lint::clippy_wasm_quietly),
     ("build", release::release_quietly),
-    ("compat", release::compat_quietly),
     ("node", release::node_quietly),
 ];
 

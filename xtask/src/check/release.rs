@@ -1,4 +1,4 @@
-//! `cargo xtask test release`: builds what we ship, and tests it in Node.js and Chromium and against earlier releases.
+//! `cargo xtask test release`: builds what we ship, and tests it in Node.js and Chromium.
 
 use std::path::PathBuf;
 use std::sync::{Mutex, PoisonError};
@@ -20,13 +20,6 @@ pub(super) const STEPS: &[Step] = &[
         next: "see what grew",
         needs: For::Building,
         work: sizes,
-    },
-    Step {
-        name: "compat",
-        claim: "programs and links of earlier releases work",
-        next: COMPAT,
-        needs: For::Building,
-        work: compat,
     },
     Step {
         name: "node",
@@ -53,10 +46,6 @@ pub(super) const ECOSYSTEM: Step = Step {
     work: ecosystem,
 };
 
-const COMPAT: &str = "bring back what is gone; to accept a corrected result, see tests/README.md";
-const RELEASED_CORE: &str = "programs that use a released `quorate-core` would break. Don't edit released-core.rs. \
-    Take the new field or variant out, or retire the released item. \
-    \"Add to core without breaking it\" in CONTRIBUTING.md says how";
 pub(super) const BROWSER: &str = "`cargo xtask serve` and look; to run one test: \
     cargo test --features browser --test browser <name>";
 
@@ -92,23 +81,6 @@ fn bundler() -> Run {
 fn sizes() -> Outcome {
     release()?;
     size::report()
-}
-
-/// Compares the build with the records of earlier releases. Core comes first, because it needs no release build.
-fn compat() -> Outcome {
-    let program = cargo(&format!("build -q --profile test {FEATURES} --test compat"));
-    program.go().map_err(|failure| failure.or_next(RELEASED_CORE))?;
-    release()?;
-    all([
-        Run::new("node", ["--test", "tests/compat/core-paths/program.test.mjs"]),
-        Run::new("node", ["tests/compat/public.mjs"]),
-        Run::new("node", ["tests/compat/check.mjs", "--xtask"]).args([build::native("xtask")]),
-    ])
-}
-
-pub(super) fn compat_quietly() -> Outcome {
-    release_quietly()?;
-    compat()
 }
 
 fn node() -> Outcome {

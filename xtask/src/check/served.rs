@@ -41,7 +41,7 @@ pub(super) const BY_NAME: &[Step] = &[
 const INSTALL: &str = "`serve` must install all that it needs: see xtask/src/setup/mod.rs";
 
 /// The files in `tests/node` that need the release: its speed, its memory or its package.
-const NODE_OF_RELEASE: [&str; 14] = [
+const NODE_OF_RELEASE: [&str; 15] = [
     "check",
     "command",
     "drawings",
@@ -56,6 +56,7 @@ const NODE_OF_RELEASE: [&str; 14] = [
     "reading",
     "site-search",
     "vite",
+    "writing",
 ];
 
 /// The browser tests that open every page and every view.

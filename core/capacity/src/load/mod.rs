@@ -36,7 +36,7 @@ pub use cures::{CureEvent, MAX_SPEED};
 pub use limits::Limit;
 pub use plot::{Change, NodeLoad, Stretch, TrafficRun};
 pub use queue::Queue;
-pub use repair::{RANGE_SECONDS, repair_seconds};
+pub use repair::RANGE_SECONDS;
 pub use run::{LoadRun, NodeSample, SAMPLES, Sample};
 pub use setup::Setup;
 pub use traffic::{Cause, LETTERS, WEB_SERVERS, modulus};

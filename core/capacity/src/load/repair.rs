@@ -7,12 +7,6 @@ use crate::scenario::Scenario;
 /// The time that one range costs whatever its size, for the session and its Merkle trees. This is our assumption.
 pub const RANGE_SECONDS: f64 = 0.1;
 
-/// The seconds that a node needs for its part of a repair, if it has `data_share` of all data. It has one range for each of
-/// its tokens and each replica.
-pub fn repair_seconds(scenario: &Scenario, data_share: f64) -> f64 {
-    Repair::new(scenario, 0).seconds(data_share)
-}
-
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct Repair {
     from_ns: u64,

@@ -2,7 +2,6 @@
 
 use super::{clients::Clients, cluster::Cluster, repair::Repair, run::step_seconds, traffic::Traffic};
 use crate::{
-    protocol::Behaviour,
     scenario::{Case, LoadOptions, Node, Scenario, Verb},
     util::NodeId,
 };
@@ -25,13 +24,12 @@ pub struct Setup<'a> {
     hardware: Vec<(u32, u64)>,
     /// The same for a node that joins.
     new_hardware: (u32, u64),
-    feels_pauses: bool,
 }
 
 impl<'a> Setup<'a> {
     pub fn new(scenario: &'a Scenario, case: &'a Case) -> Self {
         let (now, experiment, step_s) = (scenario.now(), scenario.experiment(), step_seconds(scenario));
-        let hardware = |id| (now.weight(id), experiment.apply_setting_ns(id));
+        let hardware = |id| (now.weight(id), experiment.apply_ns(id));
         Setup {
             options: scenario.load(),
             case,
@@ -45,16 +43,19 @@ impl<'a> Setup<'a> {
             nodes: now.nodes(),
             hardware: now.nodes().iter().map(|node| hardware(node.id)).collect(),
             new_hardware: hardware(NodeId(0)),
-            feels_pauses: experiment.behaviour() >= Behaviour::V5,
         }
     }
 
     /// False for an event about single messages, requests or roles. The model has only rates.
-    pub fn obeys(&self, verb: &Verb) -> bool {
+    pub fn obeys(verb: &Verb) -> bool {
         match verb {
             Verb::Add(_) | Verb::Remove(_) => true,
-            Verb::Kill(_) | Verb::Crash(_) | Verb::Stop(_) | Verb::Up(_) | Verb::Slow(..) => !verb.has_role(),
-            Verb::Pause(..) => self.feels_pauses && !verb.has_role(),
+            Verb::Kill(_)
+            | Verb::Crash(_)
+            | Verb::Stop(_)
+            | Verb::Up(_)
+            | Verb::Slow(..)
+            | Verb::Pause(..) => !verb.has_role(),
             _ => false,
         }
     }

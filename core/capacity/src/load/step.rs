@@ -97,7 +97,7 @@ impl<'a> Simulation<'a> {
     pub(super) fn obey(&mut self, at_ns: u64, verb: &Verb) {
         let nodes = self.setup.nodes;
         (self.mover.has_news, self.is_settled) = (true, false);
-        if !self.setup.obeys(verb) {
+        if !Setup::obeys(verb) {
             return;
         }
         if let Verb::Add(id) = *verb

@@ -1,7 +1,7 @@
 //! Divides the work of a request among replicas. With any kind of replication, every replica applies every write.
 
 use crate::{
-    protocol::{Behaviour, consensus::ReadMethod, leader_follower::Reads},
+    protocol::{consensus::ReadMethod, leader_follower::Reads},
     real_systems::replicas_in_one_dc,
     scenario::{Replication, Scenario},
 };
@@ -18,7 +18,6 @@ pub(super) struct Work {
 }
 
 impl Work {
-    /// Before behaviour 5, every partition has one leader, whatever the replication is.
     pub(super) fn of(scenario: &Scenario) -> Self {
         let (experiment, mode) = (scenario.experiment(), &scenario.modes()[0]);
         let leader = Work {
@@ -29,7 +28,6 @@ impl Work {
         };
         let anywhere = Work { writes_anywhere: true, reads_anywhere: true, ..leader };
         match experiment.replication() {
-            _ if experiment.behaviour() < Behaviour::V5 => leader,
             Replication::Single | Replication::Leader => leader,
             Replication::Multi => anywhere,
             Replication::Leaderless => {

@@ -61,7 +61,6 @@ impl Setup {
     }
 
     /// False for events other than writes, crashes and restarts, and for roles: each group has another leader.
-    #[doc(hidden)]
     pub fn obeys(verb: &Verb) -> bool {
         matches!(verb, Verb::Kill(_) | Verb::Crash(_) | Verb::Stop(_) | Verb::Up(_) | Verb::Put(..))
             && !verb.has_role()

@@ -7,7 +7,7 @@ use crate::{
 use alloc::{format, vec, vec::Vec};
 
 fn setup(settings: &str) -> Setup {
-    let parsed = parse(&format!("v=1&s=many-groups&{settings}"));
+    let parsed = parse(&format!("v=2&s=many-groups&{settings}"));
     assert_eq!(parsed.problems, [], "{settings}");
     Setup::new(&parsed.scenario)
 }

@@ -97,7 +97,7 @@ mod tests {
     use crate::scenario::parse;
 
     fn search(kind: IndexKind, fields: &str) -> Search {
-        Search::new(kind, parse(&alloc::format!("v=1&{fields}")).scenario.queries())
+        Search::new(kind, parse(&alloc::format!("v=2&{fields}")).scenario.queries())
     }
 
     #[test]

@@ -89,7 +89,7 @@ impl Detail {
 /// At the limit of work, it has the effects found so far.
 pub(super) async fn effects(inquiry: &Inquiry<'_>) -> Vec<Effect> {
     let (scenario, mut effects) = (&inquiry.scenario, Vec::<Effect>::new());
-    let example = scenario.example_focus().map(|_| scenario.unedited());
+    let example = scenario.example_focus().map(|_| scenario.example());
     let before = inquiry.question.as_ref().and_then(|question| question.before.as_ref());
     let is_alike = |it: &&Scenario| it.experiment().traits() == scenario.experiment().traits();
     let Some(example) = example.as_ref().or_else(|| before.filter(is_alike)) else { return effects };

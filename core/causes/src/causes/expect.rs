@@ -7,19 +7,16 @@ use super::{
     idle_events, idle_lines,
     instead::{instead, request},
     observe::{Plays, lacks_plot},
-    outdated::corrected_harm,
     unused_settings,
     verdict::{Test, Verdict},
 };
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
-    consistency::{Guarantee, Untested},
+    consistency::Guarantee,
     load,
     real_systems::Footing,
     resharding,
-    scenario::{
-        Expect, Expectation, Expected, Pane, Scenario, ScriptLine, Text, Threshold, Trouble, Unfinished,
-    },
+    scenario::{Expectation, Expected, Pane, Scenario, ScriptLine, Text, Trouble, Unfinished},
     trace::{OpAt, OpKind, Operation, Outcome},
     util::OrderBy,
 };
@@ -27,7 +24,7 @@ use quorate_model::{
 /// The comparison of a run with what its author wrote.
 #[derive(Clone, Debug, Default)]
 pub struct Review {
-    /// One for each of the scenario's [`expected`](Scenario::expected) lines.
+    /// One for each of the scenario's lines `expect`.
     pub answers: Vec<Answer>,
     pub idle_events: Vec<IdleEvent>,
     pub idle_lines: Vec<IdleLine>,
@@ -60,22 +57,19 @@ pub fn judging_panes(scenario: &Scenario) -> Vec<Pane> {
 /// Runs the setups, and compares them with the expectations. `observer` finds the observer of a view.
 /// The review can't tell where it finds none, or if a line that could matter has no effect.
 pub fn review<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario: &Scenario) -> Review {
-    let (mut review, expectations) = (judged(observer, scenario, true), scenario.expected());
+    let (mut review, expectations) = (judged(observer, scenario, true), scenario.expectations());
     review.idle_lines = idle_lines(observer, scenario);
     let unused = if expectations.is_empty() { Vec::new() } else { unused_settings(scenario) };
     for (answer, expectation) in review.answers.iter_mut().zip(expectations) {
-        let is_meant = |at: usize| expectation.setup().is_none_or(|number| number == at + 1);
-        let may_change = |event: &IdleEvent| match &expectation {
-            Expect::Result(it) => event.may_change(&it.subject),
-            Expect::Number(_) => event.may_change_answers(),
-        };
+        let is_meant = |at: usize| expectation.setup.is_none_or(|number| number == at + 1);
+        let may_change = |event: &IdleEvent| event.may_change(&expectation.subject);
         let event = review.idle_events.iter().find(|it| may_change(it) && is_meant(it.setup));
         let setting = unused.iter().find(|it| it.setup.is_none_or(is_meant));
         let line = review.idle_lines.iter().find(|idle| idle.may_change_answers() && is_meant(idle.setup));
         let doubt = (event.cloned().map(Doubt::IdleEvent))
             .or(line.cloned().map(Doubt::IdleLine))
             .or(setting.cloned().map(Doubt::UnusedSetting))
-            .or(scenario.added().is_read_loosely.then_some(Doubt::LooseLine));
+            .or(scenario.is_read_loosely.then_some(Doubt::LooseLine));
         if let Some(doubt) = doubt.filter(|_| {
             !matches!(answer, Answer::CantTell(Doubt::NoRun | Doubt::NothingRuns | Doubt::Textbook(_)))
         }) {
@@ -101,7 +95,7 @@ struct Observed {
 
 impl Observed {
     /// The reason why this run says nothing about its real system.
-    fn doubt(&self, expectation: &Expect) -> Option<Doubt> {
+    fn doubt(&self, expectation: &Expectation) -> Option<Doubt> {
         let footing = self.footing.as_ref()?;
         let textbook = footing.is_textbook().then(|| Doubt::Textbook(footing.system.system_name()));
         textbook.or_else(|| footing.leaves_open(expectation).then_some(Doubt::LeftOut))
@@ -126,21 +120,21 @@ fn judged<'a>(
             }
         }
     }
-    let answer = |expectation: &Expect| {
+    let answer = |expectation: &Expectation| {
         let mut each = Vec::new();
         for (at, setup) in
-            setups.iter().enumerate().filter(|(at, _)| expectation.setup().is_none_or(|it| it == at + 1))
+            setups.iter().enumerate().filter(|(at, _)| expectation.setup.is_none_or(|it| it == at + 1))
         {
             let pane = judge(setup, expectation);
             let meant = runs.iter().filter(|run| (run.setup, Some(run.pane)) == (at, pane));
-            let named = (expectation.setup().is_none() && setups.len() > 1).then_some(at);
+            let named = (expectation.setup.is_none() && setups.len() > 1).then_some(at);
             each.extend(meant.map(|run| {
                 run.doubt(expectation)
                     .map_or_else(|| answer(expectation, run.seen.as_ref(), named), Answer::CantTell)
             }));
-            each.extend(pane.is_none().then(|| match expectation {
-                Expect::Result(_) => Answer::CantTell(Doubt::NothingRuns),
-                Expect::Number(it) => Answer::CantTell(lacks_plot(it.measurement)),
+            each.extend(pane.is_none().then(|| match expectation.subject {
+                Expected::Number(measurement) => Answer::CantTell(lacks_plot(measurement)),
+                _ => Answer::CantTell(Doubt::NothingRuns),
             }));
         }
         let rank = |answer: &Answer| match answer {
@@ -155,35 +149,27 @@ fn judged<'a>(
         runs.iter().filter(|run| run.setup == at).find_map(|run| run.seen.as_ref()?.trace.clone())
     };
     Review {
-        answers: scenario.expected().iter().map(answer).collect(),
+        answers: scenario.expectations().iter().map(answer).collect(),
         idle_events: idle_events(scenario, &trace),
         idle_lines: Vec::new(),
     }
 }
 
 /// `named` is the index of the setup, if the answer has to say which one it is about.
-fn answer(expect: &Expect, seen: Option<&Observation>, named: Option<usize>) -> Answer {
+fn answer(expect: &Expectation, seen: Option<&Observation>, named: Option<usize>) -> Answer {
     let Some(seen) = seen else { return Answer::CantTell(Doubt::NoRun) };
     let sentence = |clause: String| {
         let start = named.map_or_else(|| "Instead".into(), |at| format!("In setup {}", at + 1));
         format!("{start}, {clause}.")
     };
-    match (&seen.measures, expect) {
-        (
-            Some(measures),
-            Expect::Result(Expectation { happens: is_expected, .. })
-            | Expect::Number(Threshold { is_reached: is_expected, .. }),
-        ) => {
-            let (verdict, clause) = measures.judge(expect);
-            verdict.answer(*is_expected, None, || sentence(clause))
-        }
-        (None, Expect::Number(threshold)) => Answer::CantTell(lacks_plot(threshold.measurement)),
-        (None, Expect::Result(Expectation { subject, happens, .. })) => {
-            let expects_calm = !happens && *subject == Expected::Incident(Trouble::OverloadedNode);
-            let earlier = seen.overload.filter(|_| expects_calm);
-            verdict(subject, seen).answer(*happens, earlier, || sentence(instead(subject, seen)))
-        }
+    let Expectation { subject, happens, .. } = expect;
+    if let Some(measures) = &seen.measures {
+        let (verdict, clause) = measures.judge(expect);
+        return verdict.answer(*happens, None, || sentence(clause));
     }
+    let expects_calm = !happens && *subject == Expected::Incident(Trouble::OverloadedNode);
+    let earlier = seen.overload.filter(|_| expects_calm);
+    verdict(subject, seen).answer(*happens, earlier, || sentence(instead(subject, seen)))
 }
 
 /// The other observers refuse by themselves what they can't simulate.
@@ -199,7 +185,7 @@ fn is_within_limits(pane: Pane, setup: &Scenario) -> bool {
 /// The views that a setup needs for its expectations, and to find out whom its events happen to.
 fn panes(setup: &Scenario) -> Vec<Pane> {
     let is_played = |pane: &Pane| setup.shows(*pane) && !setup.experiment().script_lines().is_empty();
-    let judges = setup.expected().into_iter().filter_map(|it| judge(setup, &it));
+    let judges = setup.expectations().iter().filter_map(|it| judge(setup, it));
     once_each(judges.chain(setup.experiment().traits().pane.filter(is_played)))
 }
 
@@ -211,12 +197,13 @@ fn once_each(panes: impl Iterator<Item = Pane>) -> Vec<Pane> {
 }
 
 /// The view whose simulation answers a question about a setup.
-pub(super) fn judge(setup: &Scenario, expect: &Expect) -> Option<Pane> {
-    let (Expect::Result(Expectation { subject, .. }), None) = (expect, setup.plot_pane()) else {
-        return setup.plot_pane();
-    };
+pub(super) fn judge(setup: &Scenario, expect: &Expectation) -> Option<Pane> {
+    if let Some(pane) = setup.plot_pane() {
+        return Some(pane);
+    }
     // Hot spots and moving data make their own requests. They only answer if the script has none.
-    let own_traffic: &[Pane] = match subject {
+    let own_traffic: &[Pane] = match expect.subject {
+        Expected::Number(_) => return None,
         Expected::Incident(Trouble::StoppedPartition) => return Some(Pane::Racks),
         Expected::Incident(Trouble::OverloadedNode) => return Some(Pane::Load),
         Expected::Incident(Trouble::FailedRequest) => &[Pane::Load, Pane::Moving],
@@ -258,8 +245,6 @@ fn observe(observer: &Observer, pane: Pane, setup: &Scenario) -> Vec<Option<Obse
             return Some(seen);
         }
         let mut doubts = Vec::new();
-        let harm = corrected_harm(observer, setup, lane).into_iter();
-        doubts.extend(harm.map(|fact| (fact.kind, Doubt::Untested(Untested::OlderBehaviour))));
         if let Some(unfinished) = cut_short(observer, setup, lane) {
             let end_ns = setup.experiment().until_ns();
             seen.facts.retain(|fact| fact.kind != FactKind::Unanswered || fact.at_ns < end_ns);
@@ -300,6 +285,7 @@ fn verdict(subject: &Expected, seen: &Observation) -> Verdict {
         Expected::Holds(Guarantee::AcknowledgedKept) => lost().negated(),
         Expected::Holds(rule) => incident(FactKind::Broken(*rule)).negated(),
         Expected::LastRead(key, value) => last_read(key, value.as_ref(), seen),
+        Expected::Number(measurement) => Verdict::open(lacks_plot(*measurement)),
     }
 }
 

@@ -21,6 +21,7 @@ pub(super) fn instead(subject: &Expected, seen: &Observation) -> String {
         Expected::Incident(Trouble::StoppedPartition) => FactKind::Stopped,
         Expected::Incident(Trouble::OverloadedNode) => FactKind::Overloaded,
         Expected::Holds(rule) => FactKind::Broken(*rule),
+        Expected::Number(_) => return String::new(),
         Expected::LastRead(key, _) => {
             let read = |trace: &Trace| {
                 last(trace, |op| op.kind == OpKind::Get && trace.texts.get(op.key) == key.as_str())

@@ -18,7 +18,6 @@ mod inquiry;
 mod instead;
 mod luck;
 mod observe;
-mod outdated;
 mod recovery;
 mod suspect;
 mod symptoms;
@@ -41,7 +40,6 @@ pub use observe::{
     HOT_SPOTS, MOVING, Observation, Observer, PAYMENTS, RACKS, Record, is_payment_cut_short, plot_observer,
     requests,
 };
-pub use outdated::hidden_harm;
 pub use suspect::{Suspect, SuspectKind};
 pub use symptoms::risk;
 pub use what_if::{Nature, Proposal, WhatIf, change as setting_edits};

@@ -47,7 +47,7 @@ pub enum SuspectKind {
 }
 
 /// Settings that say what is shown or which question is asked, and those whose parts are suspects of their own.
-const NO_SUSPECTS: &str = "show theme text at until then rival whatif picture follow seed modes cases repl model commit how sys set \
+const NO_SUSPECTS: &str = "show theme text at until then rival whatif picture follow seed modes cases repl commit how sys set \
     title say labels loose expect names left pick keys kpre kseed file do skew drift down cures";
 
 /// The suffix that a key of a hot spot has in a lane.
@@ -58,7 +58,7 @@ fn case_suffix(lane: usize) -> String {
 impl Suspect {
     /// All suspects of a lane, the reader's own first, and then the latest events.
     pub(super) fn all(observer: &Observer, scenario: &Scenario, lane: usize) -> Vec<Suspect> {
-        Suspect::since(&scenario.unedited(), observer, scenario, lane)
+        Suspect::since(&scenario.example(), observer, scenario, lane)
     }
 
     /// Like [`Suspect::all`], where the reader began with `example`.

@@ -10,7 +10,7 @@ use super::{
 };
 use alloc::{boxed::Box, format, rc::Rc, string::String, vec::Vec};
 use quorate_model::{
-    consistency::{Guarantee, Untested},
+    consistency::Guarantee,
     metrics::{Latencies, Operations},
     protocol::leader_follower::{Reads, Stage, Store, Waits},
     real_systems::SystemConfig,
@@ -451,8 +451,7 @@ pub(super) fn is_harmless(here: &Observation, there: &Observation) -> bool {
         let is_new = here.facts.iter().all(|known| known.kind != other.kind);
         is_new && (other.kind.is_harm() || matches!(other.kind, FactKind::NoLeader | FactKind::Unsettled))
     };
-    let has_gap = there.trace.as_ref().is_some_and(|trace| Untested::gap_in_model(trace).is_some());
-    !has_gap && !there.facts.iter().any(is_new_trouble)
+    !there.facts.iter().any(is_new_trouble)
 }
 
 fn mean_ns(seen: &Observation, operations: Operations) -> Option<u64> {

@@ -151,7 +151,7 @@ fn is_readers(claim: &Claim) -> bool {
 
 /// The cause of the worst thing that happened to a request that the reader added.
 async fn of_own_requests(inquiry: &Inquiry<'_>, lanes: &[Lane]) -> Result<Vec<Claim>, Unknown> {
-    let example = inquiry.scenario.unedited();
+    let example = inquiry.scenario.example();
     let is_own = |fact: &Fact| {
         fact.request().is_some_and(|it| !example.experiment().script_lines().contains(&it.line))
     };
@@ -205,7 +205,7 @@ fn effect(changes: &[Suspect], replays @ [here, there]: [&Replay; 2]) -> Option<
 
 /// The best cause of the worst fact, and then whatever adds most to it. Luck is only named if the reader's change is involved.
 async fn chosen(inquiry: &Inquiry<'_>, mut main: Vec<Claim>, others: Vec<Claim>) -> Vec<Claim> {
-    let example = inquiry.scenario.unedited();
+    let example = inquiry.scenario.example();
     let is_new_request = |claim: &Claim| {
         claim.fact.request().is_some_and(|it| !example.experiment().script_lines().contains(&it.line))
     };

@@ -303,7 +303,6 @@ impl Failures {
     }
 
     /// Finds, for a partition and its index, the need that has the fewest replicas to spare after a failure.
-    #[doc(hidden)]
     pub fn margins(&self, failure: Option<&Domain>) -> impl Fn(usize, &Partition) -> Margin {
         let centres = &self.data_centres;
         let needs = failure.map_or_else(|| centres.needs.clone(), |domain| centres.needs_without(domain));

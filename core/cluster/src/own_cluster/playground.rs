@@ -28,11 +28,11 @@ impl Cluster {
         let (paths, names, down) =
             (sites.paths.join("_"), list(sites.names.into_iter(), "_"), list(down, "-"));
         let params =
-            format!("v=1&s=cassandra-racks&nodes={paths}&names={names}&{layout}&down={down}&show=racks");
+            format!("v=2&s=cassandra-racks&nodes={paths}&names={names}&{layout}&down={down}&show=racks");
         match params.len() {
             ..=limit::UNCOMPRESSED_CHARS => Some(params),
             length => {
-                (length <= limit::ADDRESS_CHARS).then(|| format!("v=1&z={}", compressed::pack(&params)))
+                (length <= limit::ADDRESS_CHARS).then(|| format!("v=2&z={}", compressed::pack(&params)))
             }
         }
     }

@@ -113,7 +113,6 @@ const NODE_RATIO: u128 = 10;
 impl Cluster {
     /// The running Cassandra nodes whose load is far too small for their replicas, in ascending order. A node owns its ranges
     /// even if nobody streamed the data to it.
-    #[doc(hidden)]
     pub fn nodes_without_data(&self) -> Vec<usize> {
         let (mut empty, mut copies) = (Vec::new(), Vec::new());
         for (name, factor) in self.replication_factors.iter().filter(|_| self.database == Database::Cassandra)

@@ -9,7 +9,7 @@ use quorate_model::{
         leaderless,
     },
     results::Simulation,
-    scenario::{Domain, FailureRate, Load, Scenario, default_behaviour},
+    scenario::{Domain, FailureRate, Load, Scenario},
     sim::Route,
     trace::{Actor, Moment, Operation, Outcome, Trace},
     util::{NodeId, Pace, Task, limit},
@@ -53,7 +53,7 @@ impl Baseline {
         let longest_ns = rates.iter().map(|(_, rate)| rate.repair_ns).max().unwrap_or(0);
         let [period_ns, detect_ns, waits_ns] = match scenario.modes().get(mode) {
             Some(mode) if is_leaderless => leaderless_times_ns(&mode.quorum, experiment.timeout_ns()),
-            Some(mode) => times_ns(&mode.quirks(default_behaviour(scenario.has_system())), longest_ns),
+            Some(mode) => times_ns(&mode.quirks(), longest_ns),
             None => [0; 3],
         };
         let means = experiment.links().iter().filter_map(|rule| rule.latency.mean_ns(Route::default()));

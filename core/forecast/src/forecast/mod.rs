@@ -18,7 +18,7 @@
 //! use quorate_forecast::forecast::Forecast;
 //! use quorate_model::scenario::parse;
 //!
-//! let scenario = parse("v=1&nodes=1&rf=1&repl=leader&fail=node.2.10min").scenario;
+//! let scenario = parse("v=2&nodes=1&rf=1&repl=leader&fail=node.2.10min").scenario;
 //! let forecast = Forecast::new(&scenario, 0).unwrap();
 //! assert!((forecast.minutes_per_year().mean - 20.0).abs() < 0.1);
 //! ```

@@ -9,7 +9,7 @@ const MINUTES_PER_YEAR: f64 = domains::NS_PER_YEAR / 60e9;
 
 #[track_caller]
 fn forecast(fields: &str) -> Forecast {
-    let parsed = parse(&format!("v=1&repl=leader&{fields}"));
+    let parsed = parse(&format!("v=2&repl=leader&{fields}"));
     assert!(parsed.problems.is_empty(), "{:?}", parsed.problems);
     Forecast::new(&parsed.scenario, 0).unwrap()
 }
@@ -100,7 +100,7 @@ fn the_example_of_a_failure_shows_its_effects() {
 #[test]
 fn pauses_and_repetitions_change_nothing() {
     let scenario =
-        parse("v=1&repl=leader&nodes=2&rf=2&link=all.exp.2ms&fail=node.2.10min&writes=400").scenario;
+        parse("v=2&repl=leader&nodes=2&rf=2&link=all.exp.2ms&fail=node.2.10min&writes=400").scenario;
     let once = Forecast::new(&scenario, 0).unwrap();
     let pace = Pace::new(5_000);
     let mut again = core::pin::pin!(Forecast::run(&scenario, 0, &pace));
@@ -117,9 +117,9 @@ fn pauses_and_repetitions_change_nothing() {
 #[test]
 fn without_rates_there_are_no_numbers() {
     assert!(forecast("nodes=3&rf=3").rows.is_empty());
-    let leaderless = parse("v=1&repl=leaderless&fail=node.2.10min").scenario;
+    let leaderless = parse("v=2&repl=leaderless&fail=node.2.10min").scenario;
     assert!(Forecast::new(&leaderless, 0).unwrap_err().contains("needs replication with a leader"));
-    let broken = parse("v=1&repl=leader&fail=node.12.30d").scenario;
+    let broken = parse("v=2&repl=leader&fail=node.12.30d").scenario;
     assert!(Forecast::new(&broken, 0).unwrap_err().contains("most of the time"));
 }
 

@@ -6,7 +6,7 @@
 
 use super::Guarantee;
 use crate::{
-    trace::{Actor, ActorAt, Event, EventKind, OpKind, Operation, Outcome, Trace},
+    trace::{Actor, ActorAt, EventKind, OpKind, Operation, Outcome, Trace},
     util::{IdMap, distinct},
 };
 
@@ -25,10 +25,6 @@ pub enum Untested {
     NoReadBack,
     NoSecondRead,
     NoSecondNode,
-    /// A leader was paused until it had lost its role. Ours then refuses requests, but the real one takes them for a while.
-    PausedLeader,
-    /// The link has an older behaviour, and the corrected one breaks the guarantee.
-    OlderBehaviour,
     /// The run has a real system's name, but uses something that we can't show of that system.
     Textbook,
     /// The run touches something that the model of its real system leaves out, and that could decide this.
@@ -50,8 +46,6 @@ impl Untested {
             Untested::NoReadBack => "no client read back its write",
             Untested::NoSecondRead => "no client read a key again after finding it",
             Untested::NoSecondNode => "fewer than two nodes are left",
-            Untested::PausedLeader => "waking from a long pause isn’t fully simulated",
-            Untested::OlderBehaviour => "it fails in the corrected simulation",
             Untested::Textbook => "it is a textbook model",
             Untested::LeftOut => "it depends on something that we leave out",
         }
@@ -60,21 +54,10 @@ impl Untested {
     /// If the real system could have broken the guarantee in this very run, says how.
     pub const fn danger(self) -> Option<&'static str> {
         match self {
-            Untested::PausedLeader => Some(
-                "A real server that wakes from a long pause can acknowledge writes that are then lost. Here it refuses them.",
-            ),
             Untested::Textbook => Some("This run is a textbook model, and not the real system."),
             Untested::LeftOut => Some("The real system does something here that we leave out."),
-            Untested::OlderBehaviour => Some(
-                "This link keeps the run of an older simulation. In the corrected one, the guarantee fails.",
-            ),
             _ => None,
         }
-    }
-
-    /// The case in this run in which the real system does worse than the simulation, if there is one.
-    pub fn gap_in_model(trace: &Trace) -> Option<Untested> {
-        (trace.real_leader_steps_down_late && has_overslept(trace)).then_some(Untested::PausedLeader)
     }
 
     /// Why the run's reads test no guarantee. `None` if a read was answered after a write of its key began.
@@ -100,15 +83,6 @@ impl Untested {
 impl Guarantee {
     /// Why finding no violation in this run would mean nothing. `None` if the run tests the guarantee.
     pub fn untested_by(self, trace: &Trace) -> Option<Untested> {
-        match self.missing_in(trace) {
-            // Requests that nobody sent can't go wrong in the real system either.
-            Some(unsent @ (Untested::NoWrites | Untested::NoReads)) => Some(unsent),
-            missing => Untested::gap_in_model(trace).or(missing),
-        }
-    }
-
-    /// The first thing that would have to happen before the guarantee could be violated.
-    fn missing_in(self, trace: &Trace) -> Option<Untested> {
         use Untested as U;
         let unless = |is_met: bool, reason| (!is_met).then_some(reason);
         let changes = || successes(trace).filter(|op| is_change(op));
@@ -194,31 +168,4 @@ fn running_nodes(trace: &Trace) -> usize {
     }
     let nodes = (0..).map(ActorAt).zip(&trace.actors).filter(|(_, actor)| matches!(actor, Actor::Node(_)));
     nodes.filter(|(at, _)| is_down.get(*at) != Some(&true)).count()
-}
-
-/// True if a leader woke from a pause during which it lost its lease or was replaced.
-fn has_overslept(trace: &Trace) -> bool {
-    let events = &trace.events[..];
-    let mut pauses = (0..events.len()).filter(|at| events[*at].what == EventKind::Paused);
-    pauses.any(|at| {
-        let (before, after) = events.split_at(at);
-        let node = events[at].actor;
-        let is_own = |event: &&Event| event.actor == node;
-        let is_stop = |what| matches!(what, EventKind::Killed | EventKind::Crashed);
-        let is_election = |event: &Event| matches!(event.what, EventKind::Leads { .. });
-        let role = before.iter().filter(is_own).rfind(|event| {
-            is_election(event) || is_stop(event.what) || matches!(event.what, EventKind::StepsDown { .. })
-        });
-        let end = after.iter().filter(is_own).find(|it| it.what == EventKind::Resumed || is_stop(it.what));
-        let Some(wake) = end.filter(|end| end.what == EventKind::Resumed && role.is_some_and(is_election))
-        else {
-            return false;
-        };
-        // A leader notices only after the pause that its lease has ended, so that event says when it really did.
-        after.iter().any(|event| match event.what {
-            EventKind::Leads { .. } => event.actor != node && event.at_ns <= wake.at_ns,
-            EventKind::LeaseEnded { since_ns, .. } => event.actor == node && since_ns <= wake.at_ns,
-            _ => false,
-        })
-    })
 }

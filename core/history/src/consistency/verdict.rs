@@ -165,7 +165,6 @@ impl Verdict {
     }
 
     /// If the reason is a [danger](Untested::danger), the verdict is no longer decided.
-    #[doc(hidden)]
     pub fn mark_untested(&mut self, reason: Untested) {
         self.untested = Some(reason);
         if let Some(danger) = reason.danger() {

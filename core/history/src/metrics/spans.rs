@@ -73,7 +73,6 @@ impl Spans {
     }
 
     /// Like [`new`](Self::new), if the lost writes are known already.
-    #[doc(hidden)]
     pub fn with_lost(trace: &Trace, lost: &[consistency::Lost]) -> Self {
         let mut open = Open::default();
         for event in &trace.events {

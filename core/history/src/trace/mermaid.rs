@@ -24,12 +24,7 @@ pub fn mermaid(trace: &Trace) -> String {
     sequence(&phrases, &actors.map(|at| participant(&phrases, at)).collect::<Vec<_>>())
 }
 
-/// Like [`mermaid`], in the words of Raft. In place of a monitor, Raft has an operator, who is only drawn if it asks for a change.
-pub fn mermaid_of_raft(trace: &Trace) -> String {
-    mermaid_of_consensus(trace, "term")
-}
-
-/// Like [`mermaid_of_raft`], with an algorithm's own word for a term, such as "ballot".
+/// Like [`mermaid`], with a consensus algorithm's own word for a term, such as "ballot".
 pub fn mermaid_of_consensus(trace: &Trace, term: &'static str) -> String {
     let phrases = Phrases::of_consensus(trace, term);
     let participants = (0..trace.actors.len() as u16).map(ActorAt).filter_map(|at| match trace.actor(at) {

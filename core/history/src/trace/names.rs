@@ -98,14 +98,6 @@ const fn letter(kind: OpKind) -> char {
     if kind.is_write() { 'w' } else { 'r' }
 }
 
-/// The short name of a single operation. To name many operations, it is faster to build [`Names`] once.
-pub fn op_name(trace: &Trace, at: OpAt) -> String {
-    let Some(operation) = trace.operations.get(at.at()) else { return "an unknown operation".to_string() };
-    let is_write = operation.kind.is_write();
-    let alike = trace.operations.iter().take(at.at() + 1).filter(|other| other.kind.is_write() == is_write);
-    format!("{}{}", letter(operation.kind), alike.count())
-}
-
 /// A time, exact to the microsecond: "32 ms", "0.25 ms", "1.5 s".
 pub fn time_text(ns: u64) -> String {
     let us = ns / 1_000;
@@ -131,9 +123,6 @@ mod tests {
         let trace = stage.trace();
         let names = Names::new(&trace);
         assert_eq!([a, b, c, d].map(|op| names.op(op)), ["w1", "r1", "w2", "r2"]);
-        for op in [a, b, c, d] {
-            assert_eq!(op_name(&trace, op), names.op(op));
-        }
         assert_eq!([names.full(c), names.full(d)], ["w2 (put y=2)", "r2 (get y)"]);
     }
 

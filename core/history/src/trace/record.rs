@@ -32,9 +32,6 @@ pub struct Trace {
     pub groups: Vec<(PartitionId, Vec<ActorAt>)>,
     /// True if replicas compare plain version vectors. This affects only descriptions.
     pub has_vectors: bool,
-    /// True if the real system's leader takes requests for a while after a pause in which it lost its role. Ours refuses them. Not
-    /// part of the digest.
-    pub real_leader_steps_down_late: bool,
     /// All versions that were written. Empty if replicas keep a log.
     pub versions: Versions,
     /// The initial replicas of each partition in a leaderless run, including those that never got a message. With a leader, only
@@ -120,7 +117,6 @@ impl Trace {
     }
 
     /// True for an arbiter, and for a node without a copy of any partition that the run uses.
-    #[doc(hidden)]
     pub fn holds_nothing(&self, node: ActorAt) -> bool {
         self.keeps == StorageKind::Log
             && matches!(self.actor(node), Actor::Node(_))
@@ -140,7 +136,6 @@ impl Trace {
             has_pipeline: false,
             groups: Vec::new(),
             has_vectors: false,
-            real_leader_steps_down_late: false,
             replicas: Vec::new(),
             versions: Versions::default(),
             operations: Vec::new(),
@@ -272,7 +267,6 @@ impl Trace {
 
     /// The index of the event at which a node gave the "ok" that a write's client received. An "ok" that no client gets
     /// acknowledges nothing.
-    #[doc(hidden)]
     pub fn acknowledgement(&self, write: OpAt) -> Option<usize> {
         let op = self.operations.get(write.at())?;
         let first = self.events.partition_point(|event| event.at_ns < op.start_ns);

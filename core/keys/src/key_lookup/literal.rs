@@ -61,7 +61,6 @@ fn constructor(text: &str) -> Option<(&'static str, &str)> {
 
 impl System {
     /// The type that `text` is read as. Under the default type, a constructor names it.
-    #[doc(hidden)]
     pub fn type_of(&self, chosen: KeyType, text: &str) -> KeyType {
         let is_bson = || self.type_with(Encoding::ObjectId).is_some();
         let named = constructor(text)
@@ -70,7 +69,6 @@ impl System {
     }
 
     /// The name of a constructor of BSON that we can't read, if this system has such keys.
-    #[doc(hidden)]
     pub fn unread_constructor<'a>(&self, text: &'a str) -> Option<&'a str> {
         let (name, _) = call(text)
             .filter(|_| self.type_with(Encoding::ObjectId).is_some() && constructor(text).is_none())?;
@@ -78,7 +76,6 @@ impl System {
     }
 
     /// A warning if `text` is hashed as text, but looks like another type of this system.
-    #[doc(hidden)]
     pub fn doubt_about(&self, chosen: KeyType, text: &str) -> Option<&'static str> {
         let is_date = milliseconds(text.trim().trim_matches(['"', '\''])).is_some();
         match self.type_of(chosen, text).encoding {
@@ -93,7 +90,6 @@ impl System {
     }
 
     /// Parses a value as people paste it. The error is a sentence.
-    #[doc(hidden)]
     pub fn parse_key(&self, chosen: KeyType, text: &str) -> Result<Column, String> {
         let key_type = self.type_of(chosen, text);
         if let Some(name) = self.unread_constructor(text).filter(|_| key_type.encoding == Encoding::Text) {
@@ -108,7 +104,6 @@ impl System {
 
 impl KeyType {
     /// The value without quotes, and without this type's constructor. Text stays as it is.
-    #[doc(hidden)]
     pub fn bare(self, text: &str) -> &str {
         if self.encoding == Encoding::Text {
             return text;

@@ -12,7 +12,6 @@ const LIST_RULE: &str =
 
 impl Request {
     /// Adds the servers in `text`, and applies the settings in it. Returns sentences that say how unclear parts were read.
-    #[doc(hidden)]
     pub fn read_servers(&mut self, text: &str) -> Result<Vec<String>, Refusal> {
         let mut reader = Reader { request: self, remarks: Vec::new() };
         reader.read(text.trim()).map_err(|reason| Field::Nodes.refuses(reason))?;
@@ -20,7 +19,6 @@ impl Request {
     }
 
     /// True if `text` is more than the name of one server. A name can have spaces.
-    #[doc(hidden)]
     pub fn has_server_syntax(&self, text: &str) -> bool {
         match self.system.nodes {
             NodeUse::Nothing | NodeUse::Tokens => false,

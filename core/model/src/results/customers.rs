@@ -73,7 +73,7 @@ mod tests {
 
     fn customers(count: u32, pins: &[(u32, u32)]) -> Customers {
         let pins: Vec<_> = pins.iter().map(|&(rank, node)| (rank, NodeId(node))).collect();
-        Customers::new(parse("v=1&s=ring&nodes=3").scenario.now(), count, &pins)
+        Customers::new(parse("v=2&s=ring&nodes=3").scenario.now(), count, &pins)
     }
 
     #[test]

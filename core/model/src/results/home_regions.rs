@@ -106,7 +106,7 @@ mod tests {
     /// A local write takes 5 ms, and a write from the other data centre takes 81 ms.
     #[test]
     fn one_home_pays_in_latency_and_several_leaders_in_conflicts() {
-        let costs = |locality| costs("v=1&s=two-leaders", locality);
+        let costs = |locality| costs("v=2&s=two-leaders", locality);
         assert_eq!(costs(Locality::AtHome), [(0, 5), (0, 5)]);
         assert_eq!(costs(Locality::Moved), [(0, 5), (0, (3 * 5 + 81) / 4)]);
         assert_eq!(costs(Locality::Shared), [(48, 5), (0, u64::midpoint(5, 81))]);
@@ -114,6 +114,6 @@ mod tests {
 
     #[test]
     fn writes_that_arrive_before_the_next_one_never_conflict() {
-        assert_eq!(costs("v=1&s=two-leaders&wan=5ms", Locality::Shared)[0].0, 0);
+        assert_eq!(costs("v=2&s=two-leaders&wan=5ms", Locality::Shared)[0].0, 0);
     }
 }

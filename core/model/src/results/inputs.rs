@@ -22,8 +22,7 @@ fn differ<'a, S, T: PartialEq>([one, other]: [&'a S; 2], of: impl Fn(&'a S) -> T
 
 /// True if a view, or the simulation behind it, can tell two scenarios apart.
 pub fn tells_apart(pane: Pane, pair @ [one, other]: Pair<'_>) -> bool {
-    let has_other_frame =
-        one.has_other_page(other) || differ(pair, |it| (it.setup_count(), it.experiment().behaviour()));
+    let has_other_frame = one.has_other_page(other) || differ(pair, Scenario::setup_count);
     let has_other_length = differ(pair, |it| it.experiment().until_ns());
     has_other_frame
         || match pane {
@@ -47,11 +46,11 @@ pub fn tells_apart(pane: Pane, pair @ [one, other]: Pair<'_>) -> bool {
 }
 
 /// True if a view without messages obeys an event. A replicated run has its trace to show for it.
-pub fn obeys(pane: Pane, scenario: &Scenario, verb: &Verb) -> bool {
+pub fn obeys(pane: Pane, verb: &Verb) -> bool {
     match pane {
         Pane::Groups => multi_raft::Setup::obeys(verb),
         Pane::Ranges => ranges::Setup::obeys(verb),
-        Pane::Load => load::Setup::new(scenario, &scenario.experiment().cases()[0]).obeys(verb),
+        Pane::Load => load::Setup::obeys(verb),
         _ => false,
     }
 }

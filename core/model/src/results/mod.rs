@@ -12,7 +12,6 @@ mod home_regions;
 pub mod inputs;
 mod key_counts;
 mod merging;
-mod overturned;
 pub(crate) mod placement;
 mod played;
 mod racks;

@@ -605,7 +605,7 @@ mod tests {
     #[test]
     fn each_data_centre_gets_its_number_of_replicas_whatever_its_region() {
         let nodes = "nodes=g1.d2.r1.n1_g1.d2.r2.n2_g2.d1.r3.n3";
-        let layout = layout(&alloc::format!("v=1&{nodes}&place=nts&rf=d1.1_d2.2&show=racks"));
+        let layout = layout(&alloc::format!("v=2&{nodes}&place=nts&rf=d1.1_d2.2&show=racks"));
         assert_eq!(layout.fault(), None);
         for copies in layout.table().iter() {
             let mut ids: Vec<u32> = copies.iter().map(|place| layout.node(*place).0).collect();
@@ -616,14 +616,14 @@ mod tests {
 
     #[test]
     fn a_refused_placement_gives_a_reason_and_places_nothing() {
-        let layout = layout("v=1&nodes=3&place=kafka&rf=5&show=racks");
+        let layout = layout("v=2&nodes=3&place=kafka&rf=5&show=racks");
         assert_eq!(layout.fault(), Some(&PlacementError::TooManyCopies { copies: 5, nodes: 3 }));
         assert!(layout.table().is_empty() && layout.partition_of(b"k").is_none());
     }
 
     #[test]
     fn a_redis_key_belongs_to_the_master_of_its_hash_tags_slot() {
-        let layout = layout("v=1&nodes=6&racks=3&place=redis&rf=2&show=racks");
+        let layout = layout("v=2&nodes=6&racks=3&place=redis&rf=2&show=racks");
         assert_eq!(layout.slots(0), Some((0, 5460)));
         // CRC16 of "foo" is 44950, and 44950 mod 16384 is 12182.
         for key in ["foo", "{foo}bar", "x{foo}"] {

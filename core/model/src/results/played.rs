@@ -10,7 +10,7 @@ use crate::{
 };
 use alloc::{boxed::Box, string::String, vec::Vec};
 
-/// One finished setup. It isn't released, so it can grow.
+/// One finished setup.
 #[derive(Debug)]
 pub struct Played {
     /// The setup that ran, by itself.
@@ -188,11 +188,7 @@ impl Played {
         {
             run.forget_other_groups();
             // Verdicts and fates point at events, and those have moved.
-            let renewed = |(old, new): (Verdict, Verdict)| {
-                if old.untested == Some(Untested::OlderBehaviour) { old } else { new }
-            };
-            let verdicts = self.judged.verdicts.into_iter().zip(run.verdicts()).map(renewed).collect();
-            self.judged = Judged { verdicts, fates: run.fates() };
+            self.judged = Judged { verdicts: run.verdicts(), fates: run.fates() };
         }
         self
     }

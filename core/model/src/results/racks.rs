@@ -313,13 +313,6 @@ impl Racks {
         rack.map_or(0, |rack| self.layout.shared_in(rack as u32) as usize)
     }
 
-    /// True if another replica of the partition is in the same rack as this node.
-    pub fn shares_rack(&self, partition: usize, place: u32) -> bool {
-        let rack = |place: u32| self.layout.topology().rack_of(place);
-        let copies = self.table().replicas(partition);
-        copies.iter().filter(|other| rack(**other) == rack(place)).count() > 1
-    }
-
     /// True if both views share one partition layout. This is a quick pointer comparison, so two equal layouts may count as
     /// different.
     pub fn has_same_placement(&self, other: &Racks) -> bool {

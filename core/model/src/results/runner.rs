@@ -5,7 +5,6 @@
 
 use super::{
     Engine, Played, Simulation,
-    overturned::overturn,
     worlds::{multi_leader_world, raft_world},
 };
 use crate::{
@@ -134,9 +133,9 @@ impl<'a> Runner<'a> {
         self.run_with(Engine::of(&self.scenario))
     }
 
-    /// The run, with its [`Footing`]. An old link to a real system keeps its run, but loses each pass that the corrected simulation contradicts.
+    /// The run, with its [`Footing`].
     pub fn run_with(&self, engine: &Engine) -> Result<Played, String> {
-        let mut played = overturn(self.replay_with(engine)?, engine);
+        let mut played = self.replay_with(engine)?;
         played.footing =
             Footing::of(&played.scenario, Runner::family(&played.scenario), Some(played.trace()));
         Ok(played)
@@ -158,8 +157,7 @@ impl<'a> Runner<'a> {
             };
         }
         let (mode, trace) = (self.scenario.modes()[0].clone(), self.checked()?.into_trace()?);
-        let played = Played::of_simulation(self, Simulation { mode, trace, journal: Journal::default() });
-        Ok(overturn(played, Engine::of(&self.scenario)))
+        Ok(Played::of_simulation(self, Simulation { mode, trace, journal: Journal::default() }))
     }
 
     /// Only the trace, with ids instead of names. This is faster than [`run`](Self::run).

@@ -289,7 +289,7 @@ mod tests {
     use alloc::format;
 
     fn scores(nodes: u32) -> Vec<SchemeScore> {
-        let scenario = parse(&format!("v=1&s=ring&nodes={nodes}&vnodes=16&parts=24")).scenario;
+        let scenario = parse(&format!("v=2&s=ring&nodes={nodes}&vnodes=16&parts=24")).scenario;
         assert_eq!(scenario.now().nodes().len() as u32, nodes);
         compare_schemes(scenario.now())
     }
@@ -332,7 +332,7 @@ mod tests {
 
     #[test]
     fn the_clusters_own_ring_moves_what_the_ring_view_shows() {
-        let scenario = parse("v=1&s=ring").scenario;
+        let scenario = parse("v=2&s=ring").scenario;
         let own = compare_schemes(scenario.before())[2];
         assert_eq!(u64::from(own.moved_on_join_ppm), Run::new(scenario).movement().share.scaled(MILLION));
     }

@@ -15,7 +15,7 @@ use crate::{
     search::PlantedBug,
     sim::{Machine, World},
     trace::{Actor, EventKind, Location, Moment, Trace, journal::Journal},
-    util::{Pace, Task, Unit, at_once, distinct, limit},
+    util::{Pace, Task, Unit, at_once, distinct},
 };
 use alloc::{
     boxed::Box,
@@ -33,7 +33,7 @@ use alloc::{
 /// # use quorate_model::{results::Simulation, scenario::parse};
 ///
 /// let write_latency_ms = |ack: &str| {
-///     let cluster = "v=1&repl=leader&show=time&nodes=3&link=all.const.4ms&disk=all.3ms&until=100ms";
+///     let cluster = "v=2&repl=leader&show=time&nodes=3&link=all.const.4ms&disk=all.3ms&until=100ms";
 ///     let scenario = parse(&format!("{cluster}&ack={ack}&do=2.put.x.1")).scenario;
 ///     let simulation = Simulation::new(&scenario, 0).unwrap();
 ///     let write = &simulation.trace().operations[0];
@@ -63,12 +63,6 @@ impl Simulation {
         bug: Option<multi_leader::Bug>,
     ) -> Result<Self, String> {
         Ok(Simulation::of(multi_leader_world(scenario, &mode, bug)?, scenario, mode))
-    }
-
-    /// Runs the first mode with a single leader, within the limit of steps that Raft has.
-    pub fn with_one_leader(scenario: &Scenario) -> Result<Self, String> {
-        let world = Self::world(scenario, 0, None)?.at_most(limit::RAFT_STEPS);
-        Ok(Simulation::of(world, scenario, scenario.modes()[0].clone()))
     }
 
     pub(super) fn of<M: Machine>(world: World<M>, scenario: &Scenario, mode: Mode) -> Self {

@@ -1,5 +1,5 @@
 //! The one search for cures. Many settings make a harm vanish by accident: it only comes later, or fewer requests succeed. The
-//! playground, "Break a guarantee" and "Real systems" each say what the harm is, and all put their candidates to these tests.
+//! playground and [`search`](super::search) each say what the harm is, and both put their candidates to these tests.
 
 use crate::scenario::{Edit, Scenario, key};
 use alloc::{format, vec::Vec};

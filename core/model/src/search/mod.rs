@@ -24,7 +24,6 @@
 //! ```
 
 pub mod cure;
-mod examples;
 mod exhaustive;
 mod failure;
 mod faults;
@@ -43,18 +42,16 @@ mod timings;
 mod trial;
 mod worth;
 
-pub use examples::{EXAMPLES, Example};
 pub use failure::{Failure, FailureKind, TimedFailure};
 pub use faults::{Fault, FaultKind, FaultProperty, FaultQuestion, FaultStory};
-pub use precondition::Precondition;
 pub use property::Property;
 pub use question::{Bounds, PlantedBug, Question};
-pub use remedy::{Change, Price, Remedy, remedies, remedy_pairs, rule_values};
+pub use remedy::{Change, Price, Remedy, remedies, rule_values};
 pub use report::{Level, Phase, Report, Tally};
 pub use story::{Story, StoryStep};
 pub use timings::Timings;
 pub use trial::Ending;
-pub use worth::{Condition, Worth, conditions, worth, worth_of};
+pub use worth::{Worth, worth_of};
 
 use crate::util::Pace;
 use alloc::{string::String, vec::Vec};

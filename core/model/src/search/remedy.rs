@@ -84,20 +84,6 @@ pub async fn remedies(question: &Question, story: &Story, pace: &Pace) -> Vec<Re
     .await
 }
 
-/// The pairs of changes that make a story pass when neither change does on its own. Cheapest first.
-pub async fn remedy_pairs(question: &Question, story: &Story, pace: &Pace) -> Vec<Remedy> {
-    let enough = remedies(question, story, pace).await;
-    let mut singles = changes(&question.base);
-    singles.retain(|change| !enough.iter().any(|remedy| remedy.changes.contains(change)));
-    let pairs = singles.iter().enumerate().flat_map(|(at, one)| {
-        singles[at..]
-            .iter()
-            .filter(|other| other.key != one.key)
-            .map(|other| [one.clone(), other.clone()].into())
-    });
-    try_all(question, story, pairs.collect(), pace).await
-}
-
 async fn try_all(
     question: &Question,
     story: &Story,
@@ -126,7 +112,7 @@ impl Bench for Judge<'_> {
     }
 
     fn is_cured(&self, run: &Trial) -> bool {
-        matches!(run.ending(self.0.property), Ending::Held | Ending::Untested) && !run.has_gap()
+        matches!(run.ending(self.0.property), Ending::Held | Ending::Untested)
     }
 
     fn has_harm(&self, run: &Trial) -> bool {

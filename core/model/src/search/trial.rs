@@ -2,7 +2,7 @@
 
 use super::{Property, Question, TimedFailure, failure::with_failures, raft};
 use crate::{
-    consistency::{self, Finding, Untested, Violation},
+    consistency::{self, Finding, Violation},
     results::{Checked, Runner, Simulation},
     scenario::Scenario,
     trace::{Ended, Trace},
@@ -28,28 +28,18 @@ pub(super) struct Trial {
     pub(super) trace: Trace,
     pub(super) finding: Finding,
     pub(super) sentence: String,
-    /// True if the question has an older behaviour, and the corrected one violates the property.
-    is_overturned: bool,
 }
 
 impl Trial {
     pub(super) const fn judged(trace: Trace, finding: Finding, sentence: String) -> Self {
-        Trial { trace, finding, sentence, is_overturned: false }
+        Trial { trace, finding, sentence }
     }
 
     pub(super) fn new(question: &Question, failures: &[TimedFailure]) -> Result<Self, String> {
         let scenario = with_failures(&question.base, failures);
-        let trial = simulate(question, &scenario)?.ok_or_else(|| {
+        simulate(question, &scenario)?.ok_or_else(|| {
             let name = question.property.name();
             format!("{name} is not checked for this kind of replication: choose another guarantee")
-        })?;
-        let corrected = scenario.corrected(0).filter(|_| trial.finding == Finding::Held);
-        let newer = corrected.and_then(|corrected| simulate(question, &corrected).ok()?);
-        Ok(match Untested::OlderBehaviour.danger().filter(|_| newer.is_some_and(|it| it.is_violated())) {
-            Some(danger) => {
-                Trial { finding: Finding::Undecided, sentence: danger.into(), is_overturned: true, ..trial }
-            }
-            None => trial,
         })
     }
 
@@ -71,14 +61,8 @@ impl Trial {
             Finding::Held if property.is_tested_by(&self.trace) => Ending::Held,
             Finding::Held => Ending::Untested,
             Finding::Violated(_) => Ending::Violated,
-            Finding::Undecided if self.has_gap() => Ending::Untested,
             Finding::Undecided => Ending::Undecided,
         }
-    }
-
-    /// True if the real system could have done worse than this run.
-    pub(super) fn has_gap(&self) -> bool {
-        self.is_overturned || Untested::gap_in_model(&self.trace).is_some()
     }
 
     pub(super) fn is_violated(&self) -> bool {

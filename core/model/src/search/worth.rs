@@ -1,7 +1,7 @@
 //! Rates settings from theory, for arbitrary requests. The search varies only the failures, so it misses stories that need another
-//! client, a different timeout or a longer run. The tool "Break a guarantee" tests these ratings with random requests.
+//! client, a different timeout or a longer run.
 
-use super::{FailureKind, Property, Question, Remedy};
+use super::Property;
 use crate::{
     consistency::Guarantee::{
         self, AcknowledgedKept, CausalOrder, FreshReads, Linearizable, MonotonicReads, OneWriter,
@@ -14,10 +14,9 @@ use crate::{
         multi_leader::{Clock, Overwrite},
         raft::{PreVote, ReadMethod},
     },
-    scenario::{Replication, Scenario, key},
+    scenario::{Replication, Scenario},
     storage::conflict::Conflict,
 };
-use alloc::{vec, vec::Vec};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Worth {
@@ -27,43 +26,6 @@ pub enum Worth {
     Help,
     /// The setting may pass the search, but only because it happens to suit these particular requests.
     Luck,
-}
-
-/// An assumption that a cure relies on, but that the search doesn't test.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Condition {
-    NoLostWrite,
-    ExactClocks,
-    PowerSwitch,
-    LoyalFollowers,
-    MajorityElects,
-}
-
-impl Condition {
-    pub const fn text(self) -> &'static str {
-        match self {
-            Condition::NoLostWrite => {
-                "It holds only until a failover loses a write, which this cluster still allows."
-            }
-            Condition::ExactClocks => "It holds only while all clocks are right.",
-            Condition::PowerSwitch => "It needs a power switch that works even when the network doesn’t.",
-            Condition::MajorityElects => {
-                "It works only because the next leader must then hear from more than half of the nodes. A lease alone doesn’t save the write."
-            }
-            Condition::LoyalFollowers => {
-                "Nodes must say no while they hear from the leader. In etcd’s Raft library, that needs CheckQuorum too."
-            }
-        }
-    }
-}
-
-/// Rates a remedy against the kinds of failure that its question allows.
-pub fn worth(remedy: &Remedy) -> Worth {
-    let Question { base, property, bounds, .. } = &remedy.question;
-    let trusts_wrong_clock = conditions(remedy).contains(&Condition::ExactClocks)
-        && bounds.kinds.contains(&FailureKind::ClockSkew);
-    let keys: Vec<&str> = remedy.changes.iter().map(|change| change.key).collect();
-    if trusts_wrong_clock { Worth::Luck } else { worth_of(base, *property, &keys) }
 }
 
 /// Rates how well a scenario's first mode protects a property. `keys` names the settings that were changed.
@@ -109,49 +71,6 @@ pub fn worth_of(base: &Scenario, property: Property, keys: &[&str]) -> Worth {
         ) => true,
     };
     if is_cure { Worth::Cure } else { Worth::Luck }
-}
-
-pub fn conditions(remedy: &Remedy) -> Vec<Condition> {
-    let Question { base, property, .. } = &remedy.question;
-    let Some(mode) = base.modes().first() else { return Vec::new() };
-    let (rules, n) = (&mode.leader, base.now().replicas());
-    let (has_lease, has_switch) = (matches!(rules.fence, Fence::Lease(_)), rules.fence == Fence::Stonith);
-    let candidates = match (*property, base.experiment().replication()) {
-        (Property::Guarantee(OneWriter), Replication::Leader) => {
-            vec![(has_switch, Condition::PowerSwitch), (has_lease, Condition::ExactClocks)]
-        }
-        (Property::Guarantee(AcknowledgedKept), Replication::Leader) => {
-            let is_added = remedy.changes.iter().any(|change| change.key == key::FENCE);
-            vec![(has_lease && is_added, Condition::MajorityElects)]
-        }
-        (
-            Property::Guarantee(Linearizable | FreshReads | MonotonicReads | ReadYourWrites),
-            Replication::Leader,
-        ) => {
-            let trusts_leader = rules.reads == Reads::Leader && rules.concern != ReadConcern::Linearizable;
-            vec![
-                (against_lost_writes(rules, n) != Worth::Cure, Condition::NoLostWrite),
-                (has_switch && trusts_leader, Condition::PowerSwitch),
-            ]
-        }
-        (Property::Guarantee(_), Replication::Leaderless) => {
-            vec![(mode.quorum.conflict == Conflict::Lww, Condition::ExactClocks)]
-        }
-        (Property::StableLeader, Replication::Raft) => {
-            vec![(!base.raft().rules.checks_quorum, Condition::LoyalFollowers)]
-        }
-        (
-            _,
-            Replication::Single
-            | Replication::Leader
-            | Replication::Leaderless
-            | Replication::Multi
-            | Replication::Raft
-            | Replication::Paxos
-            | Replication::Zab,
-        ) => Vec::new(),
-    };
-    candidates.into_iter().filter_map(|(applies, condition)| applies.then_some(condition)).collect()
 }
 
 /// Rates the rules against lost writes. A write survives a failover only if the election has to hear from a replica that has it.

@@ -1,16 +1,16 @@
 //! Puts the answer to an expectation into words. A doubt about a line quotes that line, as one would type it.
 
-use super::{expect_line, lines_of, plot_line, sentence_in};
+use super::{expectation_words, lines_of, plot_line, sentence_in};
 use alloc::{format, string::String};
 use quorate_causes::causes::{Answer, Doubt, IdleEvent, IdleLine, Overload, SuspectKind};
-use quorate_model::scenario::{Expect, Mention, Scenario};
+use quorate_model::scenario::{Expectation, Mention, Scenario};
 
 /// Writes a time, given in ns.
 type Time = fn(u64) -> String;
 
 /// "Met: expect no lost write." Any other answer goes on with its reason.
-pub fn answer(scenario: &Scenario, expected: &Expect, answer: &Answer, time: Time) -> String {
-    let expected = expect_line(scenario.narration(), expected);
+pub fn answer(scenario: &Scenario, expected: &Expectation, answer: &Answer, time: Time) -> String {
+    let expected = expectation_words(scenario.narration(), expected);
     match answer {
         Answer::Met(None) => format!("Met: expect {expected}."),
         Answer::Met(Some(Overload { node, from_ns, to_ns })) => format!(

@@ -8,7 +8,7 @@ use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
     real_systems::{ClusterSize, ConfigReport, LineEffect, SYSTEMS, SystemConfig, refusal},
     results::Runner,
-    scenario::{Asking, Budget, Edit, Never, Scenario, Symptom, default_behaviour, key, parse},
+    scenario::{Budget, Edit, Never, Scenario, Symptom, key, parse},
     util::{Named, either},
 };
 
@@ -81,7 +81,7 @@ pub fn read_never(words: &str, column: usize) -> Result<Never, Remark> {
 /// A setup that is ready for the question.
 #[derive(Clone, Debug)]
 pub struct Question {
-    /// It [asks](Asking::asks), and may have several setups.
+    /// It [asks](Scenario::asks), and may have several setups.
     pub scenario: Scenario,
     /// A sentence for each fact that the search needs, and that the input doesn't give.
     pub assumed: Vec<String>,
@@ -131,7 +131,7 @@ impl Question {
 
     /// The question about a scenario, with the layout and the clients that a text would give it.
     pub fn of(scenario: &Scenario) -> Question {
-        let scenario = written_out(scenario).opened();
+        let scenario = written_out(scenario);
         let mut fields = Fields::of(&Question::asking(&scenario));
         // The layout of a cluster at rest isn't that of a run. An address that already has events keeps its own.
         if !scenario.is_played() {
@@ -192,9 +192,8 @@ impl Question {
         }
         let size =
             size.filter(|size| *size != ClusterSize::USUAL).map(|size| size.address(file.chosen.system()));
-        let ([system, settings], model) = (file.chosen.address(), default_behaviour(true).id());
-        let address =
-            format!("v=1&s=blank&model={model}{}&sys={system}&set={settings}", size.unwrap_or_default());
+        let [system, settings] = file.chosen.address();
+        let address = format!("v=2&s=blank{}&sys={system}&set={settings}", size.unwrap_or_default());
         let differs =
             |effect| matches!(effect, LineEffect::Unsupported | LineEffect::Wrong | LineEffect::Unknown);
         let unread: Vec<Ignored> =
@@ -220,7 +219,7 @@ impl Question {
         }
         let refusals = scenario.modes().iter().filter_map(|mode| refusal(mode.system.as_ref()?));
         ignored.extend(refusals.map(|reason| Ignored { line: None, message: reason.into() }));
-        if scenario.added().is_read_loosely && ignored.is_empty() {
+        if scenario.is_read_loosely && ignored.is_empty() {
             ignored.push(Ignored {
                 line: None,
                 message: "A line of the text says more than we can run.".into(),

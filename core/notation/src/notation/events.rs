@@ -23,7 +23,6 @@ const fn event(
 
 impl Event {
     /// For the array in `quorate-core`, which has to be made at compile time.
-    #[doc(hidden)]
     #[must_use]
     pub const fn copied(&self) -> Event {
         Event { ..*self }

@@ -10,7 +10,7 @@ use super::{
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
     consistency::Guarantee,
-    scenario::{Expect, Expectation, Expected, Narration, Text, Trouble},
+    scenario::{Expectation, Expected, Narration, Text, Trouble},
     util::Named,
 };
 
@@ -86,19 +86,23 @@ pub fn expected_results() -> Vec<String> {
     let troubles = troubles.flat_map(|it| [(it.clone(), false), (it, true)]);
     let all = troubles.chain(Guarantee::all().map(|rule| (Expected::Holds(rule), true)));
     all.map(|(subject, happens)| {
-        expectation(&Narration::default(), &Expectation { subject, happens, setup: None })
+        expectation_words(&Narration::default(), &Expectation { subject, happens, setup: None })
     })
     .collect()
 }
 
 /// The words after `expect`.
-pub fn expectation(narration: &Narration, Expectation { subject, happens, setup }: &Expectation) -> String {
+pub fn expectation_words(
+    narration: &Narration,
+    Expectation { subject, happens, setup }: &Expectation,
+) -> String {
     let not = if *happens { "" } else { "not " };
     let result = match subject {
         Expected::Incident(trouble) => {
             let article = if trouble.id().starts_with('o') { "an" } else { "a" };
             format!("{} {}", if *happens { article } else { "no" }, plain(trouble.id()))
         }
+        Expected::Number(measurement) => plot::threshold(*measurement, *happens),
         Expected::Holds(rule) => format!("{not}{}", plain(rule.name())),
         Expected::LastRead(key, value) => {
             format!(
@@ -109,14 +113,6 @@ pub fn expectation(narration: &Narration, Expectation { subject, happens, setup 
         }
     };
     in_setup(narration, result, *setup)
-}
-
-/// The words after `expect`, for any kind of expectation.
-pub fn expect_line(narration: &Narration, expect: &Expect) -> String {
-    match expect {
-        Expect::Result(it) => expectation(narration, it),
-        Expect::Number(it) => in_setup(narration, plot::threshold(*it), it.setup),
-    }
 }
 
 fn in_setup(narration: &Narration, result: String, setup: Option<usize>) -> String {

@@ -41,7 +41,7 @@ pub use answer::{answer, idle_event, idle_line, reason};
 pub use asking::{Ignored, Question, budget_name, never_line, read_never, symptom_name};
 pub use complete::{Completion, Completions, completions};
 pub use events::{EVENTS, Event};
-pub use expectation::{expect_line, expectation, expected_results};
+pub use expectation::{expectation_words, expected_results};
 pub use plot::{PLOT_SENTENCES, plot_line, plot_setting};
 pub use read::{
     Reworded, VERSIONS, from_text, from_text_with_rewordings, from_text_without_warnings, keys_set_by,
@@ -55,7 +55,7 @@ use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
     results::Runner,
     scenario::{
-        Asking, Fields, Method, Pane, Scenario, SchemeKind, default_behaviour, key,
+        Fields, Method, Pane, Scenario, SchemeKind, key,
         preset::{self, Example},
     },
     trace::{Ended, Trace},
@@ -99,8 +99,8 @@ pub fn is_text(input: &str) -> bool {
     has_line && !is_link && !has_field
 }
 
-/// The same cluster and events without their example, so that [`to_text`] writes all of them out. Settings that only keep old links
-/// unchanged, and don't matter to this scenario, get the values that a text has anyway.
+/// The same cluster and events without their example, so that [`to_text`] writes all of them out. If time doesn't matter to
+/// it, it gets the length that a text has anyway.
 pub fn written_out(scenario: &Scenario) -> Scenario {
     let own = scenario.starting_from(preset::find(BASE).unwrap_or(preset::first()));
     let (mut fields, is_simulated) = (Fields::of(&own), own.experiment().traits().is_simulated());
@@ -110,9 +110,7 @@ pub fn written_out(scenario: &Scenario) -> Scenario {
         || has_events(&own)
         || timed.iter().any(|pane| own.show().has(*pane));
     for (key, value) in derived(&own, false) {
-        let is_unused =
-            (key == key::MODEL && !is_simulated && own.plot().is_empty()) || (key == key::UNTIL && !is_timed);
-        if is_unused && fields.get(key).is_none() {
+        if key == key::UNTIL && !is_timed && fields.get(key).is_none() {
             fields.set(key, value);
         }
     }
@@ -124,30 +122,26 @@ pub fn written_out(scenario: &Scenario) -> Scenario {
 pub fn as_changes_to(example: &'static Example, scenario: &Scenario) -> Option<Scenario> {
     let (mut fields, meant) = (Fields::of(&scenario.starting_from(example)), written_out(scenario));
     let is_same = |fields: &Fields| written_out(&fields.parse().scenario) == meant;
-    for key in [key::MODEL, key::UNTIL] {
-        let mut fewer = fields.clone();
-        if fewer.take(key).is_some() && is_same(&fewer) {
-            fields = fewer;
-        }
+    let mut fewer = fields.clone();
+    if fewer.take(key::UNTIL).is_some() && is_same(&fewer) {
+        fields = fewer;
     }
     is_same(&fields).then(|| fields.parse().scenario)
 }
 
-/// The fields that follow from the rest of a text. An example brings its own, except for the behaviour of a real system.
+/// The fields that follow from the rest of a text. An example brings its own.
 fn derived(scenario: &Scenario, has_example: bool) -> Vec<(&'static str, String)> {
     if let Some(pane) = scenario.plot_pane() {
         let until = quantity::time_atom(scenario.usual_length_ns().into());
-        let own =
-            [("model", default_behaviour(true).id().into()), ("show", pane.id().into()), ("until", until)];
+        let own = [("show", pane.id().into()), ("until", until)];
         return own.into_iter().chain(scenario.plot_fields()).collect();
     }
-    let model = ("model", default_behaviour(scenario.has_system()).id().into());
     if has_example {
         // A system that elects its leaders asks for the view of elections, which must not replace hot spots.
         let is_about_load =
             scenario.example().shows(Pane::Load) && scenario.experiment().traits().has_elections;
         let view = is_about_load.then(|| ("show", scenario.example().setting(key::SHOW)));
-        return [model].into_iter().chain(view).filter(|_| scenario.has_system()).collect();
+        return view.into_iter().filter(|_| scenario.has_system()).collect();
     }
     let (cluster, experiment, layout) = (scenario.now(), scenario.experiment(), scenario.system_layout());
     let has_sites =
@@ -160,19 +154,15 @@ fn derived(scenario: &Scenario, has_example: bool) -> Vec<(&'static str, String)
         _ if has_sites || !layout.is_empty() => "racks",
         _ => "ring",
     };
-    let own =
-        [model, ("show", view.into()), ("until", quantity::time_atom(scenario.usual_length_ns().into()))];
+    let own = [("show", view.into()), ("until", quantity::time_atom(scenario.usual_length_ns().into()))];
     // Two schemes that go through one change of nodes differ in which keys move.
     let is_about_moves = scenario.other().is_some_and(|other| other.scheme() != cluster.scheme())
         && scenario.before().nodes() != cluster.nodes()
         && cluster.sites().len() == 1
         && !has_events(scenario);
-    let has_master =
-        has_events(scenario) && scenario.modes().iter().any(|mode| scenario.may_elect_master(mode));
-    let master = has_master.then(|| ("elected-master", "on".into()));
     let keys = is_about_moves.then(|| ("keyview", "on".into()));
     let needs = site_per_node(scenario, false).into_iter().chain(room_to_move(scenario));
-    layout.into_iter().chain(master).chain(scenario.patience()).chain(own).chain(keys).chain(needs).collect()
+    layout.into_iter().chain(own).chain(keys).chain(needs).collect()
 }
 
 /// Several leaders need a data centre each. If a text only names or counts its nodes, each node is one. Galera has a

@@ -6,7 +6,7 @@ use super::{
 };
 use alloc::{format, string::String};
 use quorate_model::{
-    scenario::{Action, Flow, Keyspace, Measurement, PlotLine, Text, Threshold, When},
+    scenario::{Action, Flow, Keyspace, Measurement, PlotLine, Text, When},
     transactions::Moment,
     util::Named,
 };
@@ -142,7 +142,7 @@ pub fn plot_setting(key: &str, value: &str) -> Option<String> {
 }
 
 /// The words after `expect`, without the setup.
-pub(super) fn threshold(Threshold { measurement, is_reached, .. }: Threshold) -> String {
+pub(super) fn threshold(measurement: Measurement, is_reached: bool) -> String {
     let either = |reached: &'static str, other| if is_reached { reached } else { other };
     let words = match measurement {
         Measurement::Load { ppm, .. } => {

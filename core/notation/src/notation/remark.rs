@@ -82,11 +82,7 @@ pub(super) fn plain(name: &str) -> String {
     let name = name.to_lowercase();
     let words: Vec<&str> =
         name.split(|c: char| c.is_whitespace() || c == '_' || c == '-').filter(|it| !it.is_empty()).collect();
-    words
-        .join(" ")
-        .replace("center", "centre")
-        .replace("datacentre", "data centre")
-        .replace("behavior", "behaviour")
+    words.join(" ").replace("center", "centre").replace("datacentre", "data centre")
 }
 
 /// Only the letters and digits of [`plain`], so that `readPreference` equals "read preference".

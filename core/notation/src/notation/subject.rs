@@ -3,7 +3,7 @@
 use super::Fields;
 use alloc::vec::Vec;
 use quorate_model::scenario::{
-    Asking, DiagramKind, Expected, Load, Pane, Scenario, SchemeKind, Setting, Trouble, key,
+    DiagramKind, Expected, Load, Pane, Scenario, SchemeKind, Setting, Trouble, key,
 };
 use quorate_model::util::Named;
 
@@ -81,13 +81,12 @@ pub(super) fn view(scenario: &Scenario, named: &[&str]) -> Option<Pane> {
 }
 
 /// With a headline or a note, these settings alone ask for the architecture picture.
-const OF_ARCHITECTURE: [&str; 19] = [
+const OF_ARCHITECTURE: [&str; 18] = [
     "s",
     key::TITLE,
     key::HEADLINE,
     key::NOTES,
     key::THEME,
-    key::MODEL,
     key::STATED,
     key::REPL,
     key::SYS,

@@ -91,14 +91,14 @@ fn a_step_follows_the_line_before_it() {
     let [write, read, crash, other] = times_ns(text)[..] else { panic!() };
     assert!((write + 1..write + 100_000_000).contains(&read));
     assert_eq!([crash, other], [read + 2_000_000_000; 2]);
-    assert!(scenario(text).added().shows_times);
+    assert!(scenario(text).shows_times);
 }
 
 #[test]
 fn steps_are_written_back_as_steps_unless_one_has_moved() {
     let text = "replication: leader\n\nAnn writes x = 1\nn2 crashes\nmeanwhile n3 crashes\nAnn reads x\n";
     let steps = scenario(text);
-    assert!(!steps.added().shows_times && scenario(&format!("{text}show times: on")).added().shows_times);
+    assert!(!steps.shows_times && scenario(&format!("{text}show times: on")).shows_times);
     assert_eq!(to_text(&steps), text);
     let moved = steps.with_edit(&Edit::set(key::DO, "700.put.x.1.c1")).unwrap();
     assert_eq!(scenario(&to_text(&moved)), moved);

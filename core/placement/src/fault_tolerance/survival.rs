@@ -185,14 +185,12 @@ impl Survival {
     }
 
     /// The index of a partition's group. All partitions of a group have the same [`margins`](Self::margins).
-    #[doc(hidden)]
     pub fn kind_of(&self, partition: usize) -> usize {
         self.partitions[partition].kind as usize
     }
 
     /// For each group of partitions, the need that has the fewest replicas to spare. `None` if the level doesn't allow the
     /// operation.
-    #[doc(hidden)]
     pub fn margins(&self, level: Level, operation: Operation) -> Vec<Option<Margin>> {
         let tightest = |kind: usize| {
             let kind = self.kinds.get(kind);

@@ -241,7 +241,6 @@ impl HashFn {
     }
 
     /// The hash as an unsigned number. Longer hashes are truncated to their first 64 bits.
-    #[doc(hidden)]
     pub fn word(self, key: &[u8]) -> u64 {
         (self.point(key).head() ^ u64::from(self.is_signed()) << 63) >> 64_u32.saturating_sub(self.bits())
     }
@@ -253,7 +252,6 @@ impl HashFn {
 
     /// Converts a signed value to a ring position. Shifts it into the top bits and flips the sign bit, so that the smallest value
     /// is at 0°.
-    #[doc(hidden)]
     pub const fn signed(self, value: i64) -> Point {
         Point::from_parts(value.cast_unsigned() << (64 - self.bits()) ^ 1 << 63, 0)
     }

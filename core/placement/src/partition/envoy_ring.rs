@@ -59,7 +59,6 @@ impl EnvoyRing {
         Some(EnvoyRing(Ring::new(64, ring_nodes.collect())))
     }
 
-    #[doc(hidden)]
     pub const fn ring(&self) -> &Ring {
         &self.0
     }

@@ -35,7 +35,6 @@ impl Rendezvous {
     }
 
     /// The score of one node for a key.
-    #[doc(hidden)]
     pub fn score(&self, node: usize, key: &str) -> u32 {
         let text: Vec<u8> = self.prefixes[node].iter().copied().chain(low_bytes(key)).collect();
         mur3::murmurhash3_x86_32(&text, 0)
@@ -43,7 +42,6 @@ impl Rendezvous {
 
     /// The owner of a key in each of several clusters. Each cluster is a range of indices into the node list. Each score is
     /// computed only once.
-    #[doc(hidden)]
     pub fn owners_among<const N: usize>(
         &self,
         key: &[u8],

@@ -29,7 +29,6 @@ impl RingNode {
     }
 
     /// True if both nodes have the same id and tokens. Fast if the tokens share one allocation.
-    #[doc(hidden)]
     pub fn is_same(&self, other: &RingNode) -> bool {
         self.id == other.id && (Arc::ptr_eq(&self.tokens, &other.tokens) || self.tokens == other.tokens)
     }

@@ -28,7 +28,6 @@ impl Awareness {
         at_once(async |pace: &Pace| self.place_with(topology, copies, pace).await)
     }
 
-    #[doc(hidden)]
     pub async fn place_with(
         self,
         topology: &Topology,

@@ -49,7 +49,6 @@ impl HdfsDefault {
         at_once(async |pace: &Pace| self.place_with(topology, copies, pace).await)
     }
 
-    #[doc(hidden)]
     pub async fn place_with(
         &self,
         topology: &Topology,

@@ -4,7 +4,7 @@
 /// It adds a key derived from the seed and applies the finaliser of `SplitMix64` (Steele, Lea and Flood, OOPSLA 2014, fig. 16,
 /// variant 13 of Stafford). Every step of it is invertible, so two numbers never get the same result.
 ///
-/// Don't change it: version 1 of the address (`v=1`) relies on it, and old links must keep their keys.
+/// Don't change it: links must keep their keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Permutation {
     key: Option<u64>,

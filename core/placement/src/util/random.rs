@@ -3,7 +3,7 @@
 //! Each use of randomness has its own generator, derived from the seed and a label. Drawing an extra number from one generator
 //! therefore doesn't affect the others.
 //!
-//! Don't change it: version 1 of the address (`v=1`) relies on it, and old links must give the same results.
+//! Don't change it: links must give the same results.
 
 use super::{Digest, Encode};
 use rand_core::Rng;

@@ -48,7 +48,6 @@ impl KeyFileReader {
     }
 
     /// Like [`Self::finish`], and says whether the keys are only the first column of their lines.
-    #[doc(hidden)]
     pub fn keys_and_is_table(self) -> (UserKeys, bool) {
         let mut lines = self.lines.unwrap_or_else(|| Lines::new(&self.sample, self.format));
         if !lines.line.is_empty() {

@@ -22,7 +22,6 @@ pub struct MemberChange<Id = NodeId> {
 /// The membership changes in a run. Empty if the members stay the same.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Roster {
-    #[doc(hidden)]
     pub changes: Vec<MemberChange<ActorAt>>,
 }
 

@@ -13,7 +13,6 @@ pub enum Peer {
 }
 
 impl Peer {
-    #[doc(hidden)]
     pub const fn of(actor: Actor) -> Peer {
         match actor {
             Actor::Node(id) => Peer::Node(id),
@@ -22,7 +21,6 @@ impl Peer {
         }
     }
 
-    #[doc(hidden)]
     pub const fn actor(self) -> Actor {
         match self {
             Peer::Node(id) => Actor::Node(id),

@@ -1,6 +1,6 @@
 //! Runs a protocol once for each partition. The groups share their hosts and the network, and so every fault, but no state.
 
-use super::{ClientRequest, Effect, Effects, Label, Labelled, Machine, Notice, Order};
+use super::{ClientRequest, Effect, Effects, Label, Labelled, Machine, Order, Sight};
 use crate::{
     trace::{ActorAt, OpAt, StorageKind, Texts},
     util::PartitionId,
@@ -127,20 +127,20 @@ impl<M: Machine> Machine for Groups<M> {
         self.run(request.group.into(), effects, |machine, effects| machine.on_client(op, request, effects));
     }
 
-    /// An order that names no group goes to the first.
+    /// A lag holds for all groups. Any other order that names no group goes to the first.
     fn on_order(&mut self, order: Order, effects: &mut Outer<M>) {
-        let group = if let Order::Transfer { group, .. } = order { group.into() } else { 0 };
-        self.run(group, effects, |machine, effects| machine.on_order(order, effects));
-    }
-
-    fn on_notice(&mut self, notice: Notice<'_>, effects: &mut Outer<M>) {
-        let groups = match notice {
-            Notice::Lag(_) => 0..self.machines.len(),
-            Notice::Promotion { group, .. } => usize::from(group)..usize::from(group) + 1,
+        let groups = match order {
+            Order::Lag(_) => 0..self.machines.len(),
+            Order::Transfer { group, .. } => usize::from(group)..usize::from(group) + 1,
+            _ => 0..1,
         };
         for group in groups {
-            self.run(group, effects, |machine, effects| machine.on_notice(notice, effects));
+            self.run(group, effects, |machine, effects| machine.on_order(order, effects));
         }
+    }
+
+    fn on_promotion(&mut self, group: u16, to: ActorAt, sight: &Sight, effects: &mut Outer<M>) {
+        self.run(group.into(), effects, |machine, effects| machine.on_promotion(group, to, sight, effects));
     }
 
     fn on_stop(&mut self, is_flushed: bool, effects: &mut Outer<M>) {

@@ -1,4 +1,4 @@
-use super::{Notice, in_flight::InFlight};
+use super::{Sight, in_flight::InFlight};
 use crate::{
     protocol::leader_follower::Dependencies,
     quorum::Level,
@@ -38,18 +38,21 @@ pub trait Machine {
     fn on_client(&mut self, op: OpAt, request: ClientRequest, effects: &mut Effects<Self::Message>);
     fn on_order(&mut self, order: Order, effects: &mut Effects<Self::Message>);
     /// Checks an order against the running nodes, as an operator's tool would. `None` if the tool rejects it.
-    #[doc(hidden)]
     fn vet(&self, order: Order, _is_running: &dyn Fn(ActorAt) -> bool) -> Option<Order> {
         Some(order)
     }
-    /// Called with news that no [`Order`] can carry. Unless a protocol knows better, a promotion asks for a handover.
-    #[doc(hidden)]
-    fn on_notice(&mut self, notice: Notice<'_>, effects: &mut Effects<Self::Message>) {
-        notice.as_handover(self, effects);
+    /// An operator wants a node to lead a group. Unless a protocol knows better, that asks for a handover.
+    fn on_promotion(&mut self, group: u16, to: ActorAt, sight: &Sight, effects: &mut Effects<Self::Message>) {
+        self.hand_over(group, to, sight, effects);
+    }
+    /// Gives the order to hand over, unless the operator's tool rejects it.
+    fn hand_over(&mut self, group: u16, to: ActorAt, sight: &Sight, effects: &mut Effects<Self::Message>) {
+        if let Some(order) = self.vet(Order::Transfer { group, to }, &|node| sight.is_on(node)) {
+            self.on_order(order, effects);
+        }
     }
 
     /// Called just before a process ends on a machine that keeps its power.
-    #[doc(hidden)]
     fn before_exit(&mut self, _effects: &mut Effects<Self::Message>) {}
     /// Called when the node stops. If `is_flushed`, a flush in progress still completes. Everything else that is not on disk is
     /// lost.
@@ -131,6 +134,8 @@ pub enum Order {
     Cancel,
     /// Tells a client to connect only to this node.
     Pin(ActorAt),
+    /// From now on, the node applies what it replicates this many nanoseconds late. It gets this order even if it doesn't run.
+    Lag(u64),
 }
 
 /// The result of an operation, as its client sees it.

@@ -1,4 +1,4 @@
-//! Random sampling of latencies. Old `v=1` links must replay exactly, so never change how many random numbers a sample uses,
+//! Random sampling of latencies. Links must replay exactly, so never change how many random numbers a sample uses,
 //! their order, or the arithmetic on them.
 
 use super::{Latency, Route, percentiles};

@@ -159,13 +159,11 @@ impl PaymentRun {
         World::run(setup, run, commits_in_turn)
     }
 
-    #[doc(hidden)]
     pub const fn terms(&self) -> &Terms {
         &self.terms
     }
 
     /// Each entry is (time, account whose partition crashes or restarts, whether it is up from then on).
-    #[doc(hidden)]
     pub fn partition_power(&self) -> &[(u64, usize, bool)] {
         &self.partition_power
     }
@@ -197,7 +195,6 @@ impl PaymentRun {
     }
 
     /// A lock that is still held counts until the end.
-    #[doc(hidden)]
     pub fn longest_lock_ns(&self) -> u64 {
         self.locks.iter().map(|lock| lock.to_ns.unwrap_or(self.until_ns) - lock.from_ns).max().unwrap_or(0)
     }

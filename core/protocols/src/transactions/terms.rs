@@ -51,7 +51,6 @@ impl Default for Terms {
 impl PaymentRun {
     /// Runs a payment on a reader's terms. A shorter run is a prefix of a longer one, so each moment is looked up in a run that
     /// lacks its crash. A crash whose moment never comes stays in the [`terms`](Self::terms) with that moment.
-    #[doc(hidden)]
     pub fn on_terms(setup: &Setup, terms: &Terms) -> Self {
         // Both commits usually leave at once, and then there is no instant between them.
         let commits_in_turn = terms

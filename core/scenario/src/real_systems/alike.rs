@@ -132,7 +132,7 @@ mod tests {
     use crate::scenario::parse;
 
     fn names(rules: &str) -> Vec<String> {
-        let scenario = parse(&alloc::format!("v=1&repl=leaderless&{rules}")).scenario;
+        let scenario = parse(&alloc::format!("v=2&repl=leaderless&{rules}")).scenario;
         let mode = &scenario.modes()[0];
         alike(&scenario, mode)
             .map(|chosen| {

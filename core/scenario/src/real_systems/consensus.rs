@@ -17,7 +17,6 @@ const KEYS: [&str; 8] =
 
 impl RaftSettings {
     /// For the array in `quorate-core`, which has to be made at compile time.
-    #[doc(hidden)]
     #[must_use]
     pub const fn copied(&self) -> RaftSettings {
         RaftSettings { ..*self }

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     consistency::Guarantee,
-    scenario::{Expect, Pane, Scenario, Setting, key},
+    scenario::{Expectation, Pane, Scenario, Setting, key},
     trace::Trace,
     util::Named,
 };
@@ -136,7 +136,7 @@ impl Footing {
     }
 
     /// True if the real system might answer otherwise, because of something that we leave out.
-    pub fn leaves_open(&self, expectation: &Expect) -> bool {
+    pub fn leaves_open(&self, expectation: &Expectation) -> bool {
         self.left_out.iter().any(|omission| omission.can_overturn(expectation))
     }
 

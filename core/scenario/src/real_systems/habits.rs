@@ -4,7 +4,7 @@ use super::SystemConfig;
 use crate::{
     failure_detector::Detector,
     protocol::{
-        Behaviour, consensus,
+        consensus,
         leader_follower::{Elect, Fence, Judge, Rules, Voters},
         leaderless,
     },
@@ -14,12 +14,10 @@ use crate::{
 
 impl SystemConfig {
     /// The real name of what replaces a leader, as a sentence has it: "the controller".
-    #[doc(hidden)]
     pub fn decider(&self) -> Option<&'static str> {
         self.system().decider()
     }
 
-    #[doc(hidden)]
     pub fn has_arbiter(&self) -> bool {
         self.get("arb") == "last"
     }
@@ -31,13 +29,11 @@ impl SystemConfig {
     }
 
     /// The priority of a member, counted from 0.
-    #[doc(hidden)]
     pub fn priority(&self, member: usize) -> u64 {
         let key = super::mongodb::PRIORITIES.get(member).filter(|key| !self.get(key).is_empty());
         key.map_or(1, |key| self.number(key))
     }
 
-    #[doc(hidden)]
     pub fn picks_standby(&self, rules: &Rules) -> bool {
         self.get("sm") == "on" && self.number("count") == 1 && rules.elect == Elect::Safe
     }
@@ -46,13 +42,11 @@ impl SystemConfig {
         self.system().has_replication_factor()
     }
 
-    #[doc(hidden)]
     pub fn has_masters(&self) -> bool {
         self.system().has_masters()
     }
 
     /// `timeout_ns` is the client's.
-    #[doc(hidden)]
     pub fn elected_habits(&self, timeout_ns: u64) -> consensus::Habits {
         (self.system().consensus().habits)(self, timeout_ns)
     }
@@ -60,13 +54,10 @@ impl SystemConfig {
 
 impl Scenario {
     /// The servers that elect the leader of a mode. While members join or leave, the monitor decides instead.
-    #[doc(hidden)]
     pub fn voters(&self, mode: &Mode) -> Option<Voters> {
         let (chosen, experiment) = (mode.system.as_ref()?, self.experiment());
         let has_changes =
             experiment.script_lines().iter().any(|line| matches!(line.verb, Verb::Add(_) | Verb::Remove(_)));
-        let has_roles =
-            chosen.has_arbiter() || (0..super::mongodb::PRIORITIES.len()).any(|at| chosen.priority(at) != 1);
         let voters = chosen.voters()?;
         let is_unchanged = mode.leader.elect == Elect::Majority
             && mode.leader.judge == Judge::Followers
@@ -74,15 +65,14 @@ impl Scenario {
             && matches!(mode.leader.fence, Fence::Epoch | Fence::Lease(_))
             && mode.leader.in_sync_lag_ns().is_none()
             && mode.leader.pipeline.is_none();
-        ((experiment.behaviour() >= Behaviour::V4 || has_roles) && is_unchanged && !has_changes)
-            .then_some(voters)
+        (is_unchanged && !has_changes).then_some(voters)
     }
 
     /// True if the nodes of a mode could elect their master. They can't if an event needs it as an actor.
-    #[doc(hidden)]
     pub fn may_elect_master(&self, mode: &Mode) -> bool {
-        let has_master =
-            mode.system.is_some() && mode.leader.notices_kill && mode.leader.in_sync_lag_ns().is_some();
+        let has_master = mode.system.as_ref().is_some_and(|chosen| chosen.system().has_leader())
+            && mode.leader.notices_kill
+            && mode.leader.in_sync_lag_ns().is_some();
         let is_linked =
             |rule: &LinkRule| rule.ends.is_some_and(|ends| <[Peer; 2]>::from(ends).contains(&Peer::Monitor));
         has_master
@@ -91,16 +81,11 @@ impl Scenario {
             && !self.experiment().script_lines().iter().any(|line| needs_monitor(&line.verb))
     }
 
-    #[doc(hidden)]
     pub fn elects_master(&self, mode: &Mode) -> bool {
-        let experiment = self.experiment();
-        experiment.added().is_master_elected
-            && experiment.behaviour() >= Behaviour::V4
-            && self.may_elect_master(mode)
+        self.experiment().is_master_elected && self.may_elect_master(mode)
     }
 
     /// The name of `w1` in a sentence.
-    #[doc(hidden)]
     pub fn decider(&self) -> &'static str {
         let mut all = self.modes().iter().map(|mode| mode.system.as_ref().and_then(SystemConfig::decider));
         let first = all.next().flatten();
@@ -108,13 +93,11 @@ impl Scenario {
     }
 }
 
-/// The rules of a mode without a leader as they run in this behaviour, and what its real system does beyond them.
-pub fn without_leader(mode: &Mode, behaviour: Behaviour) -> (leaderless::Rules, leaderless::Quirks) {
+/// The rules of a mode without a leader as they run, and what its real system does beyond them.
+pub fn without_leader(mode: &Mode) -> (leaderless::Rules, leaderless::Quirks) {
     let mut rules = mode.quorum.clone();
-    let quirks = mode
-        .system
-        .as_ref()
-        .map_or(leaderless::Quirks::PLAIN, |chosen| chosen.leaderless_quirks(behaviour, &mut rules));
+    let quirks =
+        mode.system.as_ref().map_or(leaderless::Quirks::PLAIN, |chosen| chosen.leaderless_quirks(&mut rules));
     (rules, quirks)
 }
 

@@ -6,7 +6,7 @@
 use super::{Abilities, Protocol, Shape, SystemConfig, Values, record::Layout};
 use crate::{
     protocol::{consensus::Algorithm, leader_follower::Waits},
-    scenario::{Asking, Mode, Pane, Scenario, SchemeKind},
+    scenario::{Mode, Pane, Scenario, SchemeKind},
     util::limit,
 };
 use alloc::{
@@ -80,7 +80,6 @@ fn level(chosen: &SystemConfig, mode: &Mode) -> &'static str {
 impl Scenario {
     /// The fields that make this cluster that of its real system. Empty if they don't matter to what is shown. The answer is the
     /// same once they are applied.
-    #[doc(hidden)]
     pub fn system_layout(&self) -> Vec<(&'static str, String)> {
         (self.vocabulary().layout)(self)
     }

@@ -11,7 +11,7 @@ use super::{
 use crate::{
     consistency::Guarantee,
     protocol::leader_follower::Store,
-    scenario::{Expect, Expected, Pane, Symptom, Trouble, Verb},
+    scenario::{Expectation, Expected, Pane, Symptom, Trouble, Verb},
     trace::{EventKind, OpKind, Outcome, Version},
     util::SECOND_NS,
 };
@@ -35,11 +35,6 @@ enum Question {
 }
 
 impl Question {
-    const fn of(expectation: &Expect) -> Question {
-        let Expect::Result(result) = expectation else { return Load };
-        Question::about(&result.subject)
-    }
-
     const fn about(subject: &Expected) -> Question {
         match subject {
             Expected::Incident(Trouble::LostWrite)
@@ -48,7 +43,7 @@ impl Question {
             }
             Expected::Incident(Trouble::FailedRequest | Trouble::StoppedPartition) => Requests,
             Expected::Incident(Trouble::Failover) => Failovers,
-            Expected::Incident(Trouble::OverloadedNode) => Load,
+            Expected::Incident(Trouble::OverloadedNode) | Expected::Number(_) => Load,
             Expected::Holds(Guarantee::OneWriter) => Writers,
             Expected::Holds(Guarantee::SameData | Guarantee::Converged) => Agreement,
             Expected::Incident(Trouble::StaleRead) | Expected::Holds(_) | Expected::LastRead(..) => Reads,
@@ -203,15 +198,6 @@ const LIMITS: &[Limit] = &[
     Limit {
         systems: &["postgresql"],
         is_touched: |run| {
-            run.is_old() && run.chosen.get("fo") == "Patroni" && run.has_failover() && run.shuts_down()
-        },
-        overturns: &[Requests],
-        real: Alike,
-        sentence: "A shutdown is like a crash here, but a stopped Patroni gives up its key, so a real failover takes seconds.",
-    },
-    Limit {
-        systems: &["postgresql"],
-        is_touched: |run| {
             run.chosen.get("fo") == "Patroni" && run.of_leader(EventKind::Killed) && !run.shuts_down()
         },
         overturns: &[],
@@ -297,13 +283,6 @@ const LIMITS: &[Limit] = &[
     },
     Limit {
         systems: &["mysql", "mariadb"],
-        is_touched: |run| run.is_old() && run.has_failover() && run.of_leader(EventKind::Restarted),
-        overturns: &[Losses, Reads, Writers],
-        real: Worse(LOSSES),
-        sentence: "Here the old leader comes back as a replica, but a real one can stay writable.",
-    },
-    Limit {
-        systems: &["mysql", "mariadb"],
         is_touched: |run| {
             run.chosen.number("binlog") != 1
                 && run.of_leader(EventKind::Crashed)
@@ -383,14 +362,14 @@ const LIMITS: &[Limit] = &[
     },
     Limit {
         systems: &["etcd"],
-        is_touched: |run| !run.is_old() && run.adds_during_outage(),
+        is_touched: |run| run.adds_during_outage(),
         overturns: &[Requests],
         real: Alike,
         sentence: "Here the operator adds a learner once etcd agrees, but without --learner, a new member counts for the majority at once.",
     },
     Limit {
         systems: &["etcd"],
-        is_touched: |run| !run.is_old() && run.removes_needed_member(),
+        is_touched: |run| run.removes_needed_member(),
         overturns: &[],
         real: Alike,
         sentence: "etcd refuses to remove a member that its majority needs. Here the operator keeps asking.",
@@ -512,9 +491,7 @@ const LIMITS: &[Limit] = &[
     },
     Limit {
         systems: &["galera"],
-        is_touched: |run| {
-            !run.is_old() && (run.is_majority_down() || run.is_pair_with_outage()) && run.has_failed_request()
-        },
+        is_touched: |run| (run.is_majority_down() || run.is_pair_with_outage()) && run.has_failed_request(),
         overturns: &[],
         real: Alike,
         sentence: "After it has lost its majority, Galera needs all of its last members back, and after a full shutdown a bootstrap. Nobody bootstraps it here.",
@@ -609,13 +586,18 @@ pub struct Omission {
 }
 
 impl Omission {
-    pub fn can_overturn(&self, expectation: &Expect) -> bool {
-        self.overturns.contains(&Question::of(expectation))
+    pub fn can_overturn(&self, expectation: &Expectation) -> bool {
+        self.overturns.contains(&Question::about(&expectation.subject))
     }
 
     /// False if it only says which of several real setups the run has.
     pub const fn can_overturn_anything(&self) -> bool {
         !self.overturns.is_empty()
+    }
+
+    /// True if it could change the answer to any line `expect`.
+    pub fn can_overturn_a_check_of(&self, scenario: &crate::scenario::Scenario) -> bool {
+        scenario.expectations().iter().any(|expectation| self.can_overturn(expectation))
     }
 
     pub fn can_overturn_subject(&self, subject: &Expected) -> bool {

@@ -19,12 +19,10 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::MARIADB,
     abilities: &declared::MARIADB,
     gauge: Some(Gauge::SecondsBehindSource),
-    demotes_late: false,
     quirks: mysql::quirks,
     has_pipeline: false,
     has_status_check: false,
     caveat: mysql::caveat,
-    is_caveat_known: false,
     assumptions: &[(
         "power",
         "This assumes sync_binlog = 1. With MariaDB’s default of 0, confirmed writes can be lost.",

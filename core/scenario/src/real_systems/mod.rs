@@ -83,7 +83,6 @@ pub use uses::abilities_used;
 use crate::{
     metrics::Gauge,
     protocol::{
-        Behaviour,
         leader_follower::{Quirks, Rules, Voters},
         leaderless,
     },
@@ -154,7 +153,7 @@ impl System {
         self.entry(manuals).unwrap_or(manuals[0])
     }
 
-    /// The example that its incidents are variations of. `None` if they run on the page "Real systems".
+    /// The example that its incidents are variations of. `None` if they start from the empty one.
     pub const fn example(&self) -> Option<&'static str> {
         match self.protocol {
             Protocol::Leader(_) | Protocol::Leaderless(_) => None,
@@ -172,10 +171,6 @@ impl System {
         self.entry(column!(RECORDS.gauge))?
     }
 
-    pub(crate) fn demotes_late(&self) -> bool {
-        self.entry(column!(RECORDS.demotes_late)) == Some(true)
-    }
-
     /// True if writes travel along a chain of nodes. Such a system has little in common with other leader-based systems.
     pub fn has_pipeline(&self) -> bool {
         self.entry(column!(RECORDS.has_pipeline)) == Some(true)
@@ -184,11 +179,6 @@ impl System {
     /// True if [`primary_status`] can judge a real server of this system.
     pub fn has_status_check(&self) -> bool {
         self.entry(column!(RECORDS.has_status_check)) == Some(true)
-    }
-
-    /// True if the top of this system's page already explains what its [caveats](SystemConfig::caveat) are about.
-    pub fn is_caveat_known(&self) -> bool {
-        self.entry(column!(RECORDS.is_caveat_known)) == Some(true)
     }
 
     /// A sentence that says what the run of an incident assumes, if the real default differs.
@@ -242,10 +232,10 @@ impl System {
 }
 
 impl SystemConfig {
-    /// The quirks of this system's servers and drivers. Before version 4, only `failsafe_mode` and subscriptions have an effect.
-    pub(crate) fn quirks(&self, behaviour: Behaviour, rules: &mut Rules) -> Quirks {
+    /// The quirks of this system's servers and drivers.
+    pub(crate) fn quirks(&self, rules: &mut Rules) -> Quirks {
         match self.system().entry(column!(RECORDS.quirks)) {
-            Some(quirks) if behaviour >= Behaviour::V4 => quirks(self, rules),
+            Some(quirks) => quirks(self, rules),
             _ => Quirks {
                 has_failsafe: self.get("failsafe") == "on",
                 subscription: postgresql_logical::subscription(self),
@@ -255,18 +245,12 @@ impl SystemConfig {
     }
 
     /// The same for a system without a leader.
-    pub(crate) fn leaderless_quirks(
-        &self,
-        behaviour: Behaviour,
-        rules: &mut leaderless::Rules,
-    ) -> leaderless::Quirks {
-        let quirks =
-            self.system().entry(column!(RECORDS.leaderless)).flatten().filter(|_| behaviour >= Behaviour::V4);
+    pub(crate) fn leaderless_quirks(&self, rules: &mut leaderless::Rules) -> leaderless::Quirks {
+        let quirks = self.system().entry(column!(RECORDS.leaderless)).flatten();
         quirks.map_or(leaderless::Quirks::PLAIN, |quirks| quirks(self, rules))
     }
 
     /// The timeout of its usual driver, if [`System::cluster`] doesn't say so.
-    #[doc(hidden)]
     pub fn client_timeout(&self) -> Option<&'static str> {
         self.system().entry(column!(RECORDS.client_timeout))?(self)
     }

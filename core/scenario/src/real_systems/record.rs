@@ -22,8 +22,6 @@ pub(super) struct Record {
     pub(super) abilities: &'static Abilities,
     /// The metric that its users watch for replication lag, if we simulate one.
     pub(super) gauge: Option<Gauge>,
-    /// True if a separate program demotes an old leader, and only when it next looks. Patroni and Sentinel do that.
-    pub(super) demotes_late: bool,
     /// Returns the quirks of its servers and drivers, used since version 4. It may also adjust the timers in the rules.
     pub(super) quirks: fn(&SystemConfig, &mut Rules) -> Quirks,
     /// True if writes travel along a chain of nodes.
@@ -32,8 +30,6 @@ pub(super) struct Record {
     pub(super) has_status_check: bool,
     /// See [`SystemConfig::caveat`].
     pub(super) caveat: fn(&SystemConfig, usize) -> Option<&'static str>,
-    /// True if the top of its page already explains what its caveats are about, so that they can be folded.
-    pub(super) is_caveat_known: bool,
     /// Assumptions of runs that differ from the real defaults. Each entry is (incident, sentence).
     pub(super) assumptions: &'static [(&'static str, &'static str)],
     pub(super) config: &'static ConfigFiles,
@@ -103,12 +99,10 @@ impl Record {
             manual,
             abilities,
             gauge: None,
-            demotes_late: false,
             quirks: |_, _| Quirks::PLAIN,
             has_pipeline: false,
             has_status_check: false,
             caveat: |_, _| None,
-            is_caveat_known: false,
             assumptions: &[],
             config: &ConfigFiles::NONE,
             decider: None,

@@ -2,7 +2,6 @@
 
 use super::SystemConfig;
 use crate::{
-    protocol::Behaviour,
     scenario::{Pane, Scenario, Verb},
     sim::Peer,
     storage::conflict::Conflict,
@@ -49,11 +48,6 @@ impl<'a> Scene<'a> {
             .script_lines()
             .iter()
             .any(|line| line.at_ns <= self.scenario.experiment().until_ns() && is_it(&line.verb))
-    }
-
-    /// True if the run lacks the mechanisms that the lab found.
-    pub(super) fn is_old(&self) -> bool {
-        self.scenario.experiment().behaviour() < Behaviour::V4
     }
 
     pub(super) fn elects_master(&self) -> bool {
@@ -414,7 +408,7 @@ impl<'a> Scene<'a> {
     pub(super) fn restarts_without_snapshot(&self) -> bool {
         (self.chosen.get("ao"), self.chosen.get("save")) == ("no", "on")
             && self.of_leader(EventKind::Restarted)
-            && (self.is_old() || self.has(|verb| matches!(verb, Verb::Kill(_) | Verb::Crash(_))))
+            && self.has(|verb| matches!(verb, Verb::Kill(_) | Verb::Crash(_)))
     }
 
     /// True if a deletion follows a write of the same key that some node has missed.

@@ -46,7 +46,6 @@ impl SystemConfig {
     }
 
     /// The system's name, without a failover manager that isn't there.
-    #[doc(hidden)]
     pub fn system_name(&self) -> &'static str {
         let alone = self.system.name.strip_suffix(" with Sentinel");
         alone.filter(|_| self.get("fo") == "none").unwrap_or(self.system.name)

@@ -51,7 +51,7 @@ fn every_setting_survives_the_address() {
                     continue;
                 }
                 let address = alloc::format!(
-                    "v=1&s=crash-modes&sys={}&set={}",
+                    "v=2&s=crash-modes&sys={}&set={}",
                     chosen.write(),
                     chosen.write_settings()
                 );
@@ -66,8 +66,8 @@ fn every_setting_survives_the_address() {
 
 #[test]
 fn the_address_applies_the_system_first_and_then_everything_else() {
-    let plain = scenario("v=1&s=crash-modes&sys=postgresql.17");
-    let changed = scenario("v=1&ack=quorum&s=crash-modes&sys=postgresql.17");
+    let plain = scenario("v=2&s=crash-modes&sys=postgresql.17");
+    let changed = scenario("v=2&ack=quorum&s=crash-modes&sys=postgresql.17");
     assert_eq!(plain.setting("ack"), "async", "without synchronous_standby_names, nobody waits for standbys");
     assert_eq!(changed.setting("ack"), "quorum");
     assert_eq!(scenario(&changed.address()), changed);
@@ -75,7 +75,7 @@ fn the_address_applies_the_system_first_and_then_everything_else() {
 
 #[test]
 fn a_new_system_keeps_requests_and_faults() {
-    let before = scenario("v=1&s=crash-modes");
+    let before = scenario("v=2&s=crash-modes");
     let after = before.with_edit(&Edit::set("sys", "postgresql.17")).unwrap();
     assert_eq!(after.experiment().script_lines(), before.experiment().script_lines());
     assert_ne!(after.modes(), before.modes());

@@ -1,9 +1,9 @@
-//! Reads and writes addresses, the part of a link after the `#`. This is version 1 of the grammar.
+//! Reads and writes addresses, the part of a link after the `#`. [`migrate`] reads those of earlier versions.
 //!
 //! ```text
-//! params = "v=1" *( "&" key "=" value )
+//! params = "v=2" *( "&" key "=" value )
 //! value  = item *( "_" item )     item = atom *( "." atom )     atom = 1*( A-Z a-z 0-9 "-" )
-//! long   = "v=1&z=" base64url( deflate-raw( params ) ) "." CRC-32 in base 36
+//! long   = "v=2&z=" base64url( deflate-raw( params ) ) "." CRC-32 in base 36
 //! ```
 //!
 //! The fields that choose a real system come first, because they determine many other settings: `sys=postgresql.17&set=sc.off`.
@@ -26,9 +26,12 @@ use super::{
     grammar::{RESERVED, value::one_of},
     preset,
     settings::Setting,
-    system,
+    system, system_defaults,
 };
-use crate::util::{closest_word, limit};
+use crate::{
+    migrate,
+    util::{closest_word, limit},
+};
 use alloc::{
     borrow::Cow,
     format,
@@ -85,7 +88,7 @@ impl Vocabulary {
 pub(super) fn parse_preset(params: &str, mut scenario: Scenario) -> Parsed {
     let mut reader = Reader::new(scenario.vocabulary, Origin::Fragment);
     let fields = reader.fields(params);
-    reader.apply(&fields, &mut scenario);
+    reader.apply(&fields, &[], &mut scenario);
     Parsed { scenario, problems: reader.into_problems() }
 }
 
@@ -131,9 +134,10 @@ impl Reader {
 
     fn scenario(&mut self, params: &str) -> Scenario {
         let unpacked = self.unpacked(params);
-        let fields = self.fields(&unpacked);
+        let upgraded = migrate::address(&unpacked);
+        let fields = self.fields(&upgraded.params);
         let mut scenario = self.preset(&fields).scenario_in(self.vocabulary);
-        self.apply(&fields, &mut scenario);
+        self.apply(&fields, upgraded.unchanged, &mut scenario);
         scenario
     }
 
@@ -168,7 +172,7 @@ impl Reader {
             Ok(params) => params.into(),
             Err(error) => {
                 self.report(Problem::new(Code::Long, packed, error.to_string()).for_field("z"));
-                "v=1".into()
+                "v=2".into()
             }
         }
     }
@@ -218,7 +222,7 @@ impl Reader {
 
     fn preset(&mut self, fields: &[Field<'_>]) -> &'static Example {
         match value_of(fields, "v") {
-            Some("1") => {}
+            Some("2") => {}
             None if fields.is_empty() => {}
             version => {
                 let message = "is an unknown version: the link is read as version 1";
@@ -243,8 +247,9 @@ impl Reader {
         })
     }
 
-    /// Applies the settings of an address to its preset. A value with a problem is reported and changes nothing.
-    fn apply(&mut self, fields: &[Field<'_>], scenario: &mut Scenario) {
+    /// Applies the settings of an address to its preset. A value with a problem is reported and changes nothing. The settings in
+    /// `unchanged` keep the preset's value, whatever a real system would bring.
+    fn apply(&mut self, fields: &[Field<'_>], unchanged: &[&str], scenario: &mut Scenario) {
         let (of_clusters, others) = by_owner(self.vocabulary);
         for (setting, variant) in system::KEYS.iter().filter_map(|key| self.vocabulary.setting(key)) {
             if let Some(value) = value_of(fields, setting.key) {
@@ -271,6 +276,10 @@ impl Reader {
             for variant in setting.variants() {
                 self.read(fields, scenario, setting, variant);
             }
+        }
+        if scenario.has_system() {
+            scenario
+                .bring_system_defaults(&|key| unchanged.contains(&key) || value_of(fields, key).is_some());
         }
     }
 
@@ -334,13 +343,13 @@ impl Scenario {
         if params.len() <= limit::UNCOMPRESSED_CHARS {
             return params;
         }
-        let packed = format!("v=1&z={}", compressed::pack(&params));
+        let packed = format!("v=2&z={}", compressed::pack(&params));
         if packed.len() < params.len() { packed } else { params }
     }
 
     /// The uncompressed address: the preset, then each setting whose value isn't already implied by the fields before it.
     pub fn params(&self) -> String {
-        let params = format!("v=1&s={}", self.preset.id);
+        let params = format!("v=2&s={}", self.preset.id);
         let mut writer = Writer { scenario: self, params, read: self.example() };
         let (of_clusters, others) = by_owner(self.vocabulary);
         let mut written_first = Vec::new();
@@ -371,7 +380,9 @@ impl Scenario {
         let mut implied = in_preset;
         writer.read.experiment.set_mode_count(count);
         let mut implied_cases = 0;
-        for setting in &others {
+        let is_brought =
+            |setting: &&&Setting| self.has_system() && system_defaults::KEYS.contains(&setting.key);
+        for setting in others.iter().filter(|setting| !is_brought(setting)) {
             // The reader applies these again here, so `set` also reaches a mode that has chosen another system by now.
             if written_first.contains(&setting.key) {
                 let _ = setting.read(&mut writer.read, "", &setting.write(self, ""));
@@ -382,6 +393,9 @@ impl Scenario {
                     *most = variant.parse().unwrap_or(0).max(*most);
                 }
             }
+        }
+        if self.has_system() {
+            writer.write_system_defaults();
         }
         // Likewise, `load2` implies a second case, unless the example has even more.
         if implied_cases > self.example().experiment.cases.len() {
@@ -402,6 +416,21 @@ struct Writer<'a> {
 }
 
 impl Writer<'_> {
+    /// Writes the settings that a real system brings, where the scenario has other values.
+    fn write_system_defaults(&mut self) {
+        let mut written = Vec::new();
+        for key in system_defaults::KEYS {
+            let mut silent = self.read.clone();
+            silent.bring_system_defaults(&|key| written.contains(&key));
+            let value = self.scenario.setting(key);
+            if value != silent.setting(key) {
+                self.params.extend(["&", key, "=", &value]);
+                self.read.read_quietly(key, &value);
+                written.push(key);
+            }
+        }
+    }
+
     /// Writes a setting unless the earlier fields already imply its value. Returns true if it was written.
     fn write(&mut self, setting: &Setting, variant: &str) -> bool {
         let value = setting.write(self.scenario, variant);

@@ -82,7 +82,7 @@ mod tests {
     use super::*;
     use crate::scenario::parse;
 
-    const ADDRESS: &str = "v=1&s=blank-leader&do=5.put.x.1_30.kill.n1&whatif=drop.2";
+    const ADDRESS: &str = "v=2&s=blank-leader&do=5.put.x.1_30.kill.n1&whatif=drop.2";
 
     #[test]
     fn an_alternative_stays_with_its_event() {
@@ -97,7 +97,7 @@ mod tests {
 
     #[test]
     fn only_events_and_rules_can_differ() {
-        let read = |value| parse(&format!("v=1&s=crash-modes&whatif={value}"));
+        let read = |value| parse(&format!("v=2&s=crash-modes&whatif={value}"));
         assert_eq!(read("ack.sync").scenario.alternative_scenario().unwrap().setting("ack"), "sync");
         assert!(
             ["whatif.drop.1", "drop.0", "nodes.5", "x"].iter().all(|value| read(value).problems.len() == 1)

@@ -1,6 +1,6 @@
 //! The question "What can go wrong?", as a scenario holds it. `quorate-ask` answers it.
 
-use super::{DiagramKind, Edit, Load, Narration, Pane, Scenario, Show, key, plot::Measurements};
+use super::{DiagramKind, Edit, Load, Narration, Pane, Scenario, Show, key};
 use alloc::vec::Vec;
 use strum::{IntoStaticStr, VariantArray};
 
@@ -64,38 +64,21 @@ pub enum Wanted {
     Row(Symptom),
 }
 
-/// The methods of a scenario that the question needs. They are apart, because [`Scenario`] is released.
-pub trait Asking {
+impl Scenario {
     /// True if it has the line `what can go wrong?`, or any `expect never`.
-    fn asks(&self) -> bool;
-
-    /// True if it has events or a load, or if a search will give it events.
-    fn is_played(&self) -> bool;
-
-    /// The first setup, with the newest behaviour, and without anything that happens to it or is said about it.
-    fn bare_setup(&self) -> Scenario;
-
-    /// The same, as if its cluster had never been another.
-    fn without_earlier_cluster(self) -> Scenario;
-
-    /// The same with one leader. `None` if it has a kind of replication already.
-    fn with_a_leader(&self) -> Option<Scenario>;
-
-    /// The same without its question.
-    fn without_question(self) -> Scenario;
-}
-
-impl Asking for Scenario {
-    fn asks(&self) -> bool {
-        self.added.wanted.is_some() || !self.added.nevers.is_empty()
+    pub fn asks(&self) -> bool {
+        self.wanted.is_some() || !self.nevers.is_empty()
     }
 
-    fn is_played(&self) -> bool {
+    /// True if it has events or a load, or if a search will give it events.
+    pub fn is_played(&self) -> bool {
         !self.experiment.script.is_empty() || self.experiment.load() != Load::None || self.asks()
     }
 
-    fn bare_setup(&self) -> Scenario {
-        let mut setup = self.only_mode(0).opened().without_question().without_earlier_cluster();
+    /// The first setup, without anything that happens to it or is said about it.
+    #[must_use]
+    pub fn bare_setup(&self) -> Scenario {
+        let mut setup = self.only_mode(0).without_question().without_earlier_cluster();
         setup.experiment.script.clear();
         setup.experiment.cases.truncate(1);
         setup.experiment.cases[0].load = Load::None;
@@ -103,7 +86,6 @@ impl Asking for Scenario {
         Scenario {
             show: Show::of(&[setup.experiment.traits().pane.unwrap_or(Pane::Time)]).unwrap_or(setup.show),
             narration: Narration::default(),
-            measurements: Measurements::default(),
             diagram: DiagramKind::Auto,
             other: None,
             alternative: None,
@@ -114,17 +96,22 @@ impl Asking for Scenario {
         }
     }
 
-    fn without_earlier_cluster(self) -> Scenario {
+    /// The same, as if its cluster had never been another.
+    #[must_use]
+    pub fn without_earlier_cluster(self) -> Scenario {
         Scenario { before: self.now.clone(), ..self }
     }
 
-    fn with_a_leader(&self) -> Option<Scenario> {
+    /// The same with one leader. `None` if it has a kind of replication already.
+    pub fn with_a_leader(&self) -> Option<Scenario> {
         let is_unreplicated = self.experiment.traits().pane.is_none();
         is_unreplicated.then(|| self.with_edit(&Edit::set(key::REPL, "leader")).ok()).flatten()
     }
 
-    fn without_question(mut self) -> Scenario {
-        (self.added.wanted, self.added.nevers) = (None, Vec::new());
+    /// The same without its question.
+    #[must_use]
+    pub fn without_question(mut self) -> Scenario {
+        (self.wanted, self.nevers) = (None, Vec::new());
         self
     }
 }

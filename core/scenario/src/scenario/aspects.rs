@@ -4,7 +4,6 @@ use super::{Cluster, Scenario, SchemeKind};
 
 impl Cluster {
     /// True if the two clusters divide keys in different ways. A setting of another scheme doesn't count.
-    #[doc(hidden)]
     pub fn divides_otherwise(&self, other: &Cluster) -> bool {
         let is_numbered = self.assigned.is_empty();
         let differs_in_scheme = match self.scheme() {
@@ -23,7 +22,6 @@ impl Cluster {
     }
 
     /// True if the two clusters have other nodes, or give them other racks or names.
-    #[doc(hidden)]
     pub fn has_other_nodes(&self, other: &Cluster) -> bool {
         (&self.nodes, self.rack_layout, &self.names, self.numbers_partitions)
             != (&other.nodes, other.rack_layout, &other.names, other.numbers_partitions)
@@ -33,7 +31,6 @@ impl Cluster {
 impl Scenario {
     /// True if the two differ in a setting that only decides what is drawn, and how. The length of a run is one of those, unless
     /// a simulation takes it.
-    #[doc(hidden)]
     pub fn is_drawn_otherwise(&self, other: &Scenario) -> bool {
         self.has_other_page(other)
             || self.has_other_diagram(other)
@@ -46,11 +43,10 @@ impl Scenario {
     }
 
     /// True if the two differ in what the page around every view takes.
-    #[doc(hidden)]
     pub fn has_other_page(&self, other: &Scenario) -> bool {
         (
-            (&self.narration, &self.measurements, self.added.is_read_loosely, self.added.shows_times),
-            (&self.added.headline, &self.added.notes, self.is_drawn_as_architecture()),
+            (&self.narration, self.is_read_loosely, self.shows_times),
+            (&self.headline, &self.notes, self.is_drawn_as_architecture()),
             self.show,
             self.theme,
             self.text,
@@ -58,8 +54,8 @@ impl Scenario {
             &self.start,
             self.experiment.at_ns,
         ) != (
-            (&other.narration, &other.measurements, other.added.is_read_loosely, other.added.shows_times),
-            (&other.added.headline, &other.added.notes, other.is_drawn_as_architecture()),
+            (&other.narration, other.is_read_loosely, other.shows_times),
+            (&other.headline, &other.notes, other.is_drawn_as_architecture()),
             other.show,
             other.theme,
             other.text,
@@ -70,15 +66,13 @@ impl Scenario {
     }
 
     /// True if the two tell a replicated run in different ways.
-    #[doc(hidden)]
     pub fn has_other_diagram(&self, other: &Scenario) -> bool {
         (self.diagram, self.followed_event, &self.alternative, &self.pick)
             != (other.diagram, other.followed_event, &other.alternative, &other.pick)
     }
 
-    #[doc(hidden)]
     pub fn has_other_keys_to_follow(&self, other: &Scenario) -> bool {
-        (&self.pick, &self.added.named_keys, self.added.key_picture)
-            != (&other.pick, &other.added.named_keys, other.added.key_picture)
+        (&self.pick, &self.named_keys, self.key_picture)
+            != (&other.pick, &other.named_keys, other.key_picture)
     }
 }

@@ -34,7 +34,6 @@ impl AuthorsHeadline {
 
 impl Scenario {
     /// Each note as the name of its subject and its words. A note about a node that has been removed is left out.
-    #[doc(hidden)]
     pub fn named_notes(&self) -> Vec<(String, String)> {
         let name = |subject: NoteSubject| match subject {
             NoteSubject::Node(id) => [self.now(), self.before()]
@@ -46,10 +45,6 @@ impl Scenario {
                 Some(own.map_or_else(|| id.to_string(), |(_, name)| name.to_string()))
             }
         };
-        self.added
-            .notes
-            .iter()
-            .filter_map(|(subject, words)| Some((name(*subject)?, words.clone())))
-            .collect()
+        self.notes.iter().filter_map(|(subject, words)| Some((name(*subject)?, words.clone()))).collect()
     }
 }

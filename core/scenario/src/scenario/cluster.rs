@@ -307,7 +307,6 @@ impl Cluster {
     }
 
     /// The same cluster without these nodes, and with everything powered on.
-    #[doc(hidden)]
     #[must_use]
     pub fn without(&self, ids: &[NodeId]) -> Cluster {
         let mut cluster = self.all_on();

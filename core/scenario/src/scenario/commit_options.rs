@@ -70,7 +70,6 @@ impl Scenario {
     }
 
     /// The payment of the plot. `None` if it has none that can run.
-    #[doc(hidden)]
     pub fn own_payment(&self) -> Option<(Setup, Terms)> {
         let (start_ns, amount, owners) = self.plot.iter().find_map(|line| match &line.action {
             Action::Pays { payer, payee, amount } => Some((line.at_ns(), *amount as i32, [payer, payee])),
@@ -100,7 +99,6 @@ impl Scenario {
     }
 
     /// The first balance and the partition of an account in the plot.
-    #[doc(hidden)]
     pub fn account(&self, name: &Text) -> Option<(u32, &Text)> {
         self.plot.iter().find_map(|line| match &line.action {
             Action::Account { owner, balance, partition } if owner == name => Some((*balance, partition)),

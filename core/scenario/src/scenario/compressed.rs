@@ -1,4 +1,4 @@
-//! Compresses long addresses to `v=1&z=DATA.CHECKSUM`. The data is base64url(deflate-raw(params)), and the checksum is the CRC-32
+//! Compresses long addresses to `v=2&z=DATA.CHECKSUM`. The data is base64url(deflate-raw(params)), and the checksum is the CRC-32
 //! of the params in base 36.
 
 use crate::{hash::HashFn, util::limit};
@@ -78,7 +78,7 @@ mod tests {
 
     #[test]
     fn compressed_params_are_restored_and_damage_is_detected() {
-        let params = "v=1&s=ring&nodes=".to_string() + &"n1_".repeat(600);
+        let params = "v=2&s=ring&nodes=".to_string() + &"n1_".repeat(600);
         let packed = pack(&params);
         assert!(packed.len() < 120);
         assert_eq!(unpack(&packed), Ok(params));

@@ -16,7 +16,6 @@ pub enum DiagramKind {
 
 impl Scenario {
     /// False if the run is drawn as a story, or on the stage.
-    #[doc(hidden)]
     pub fn is_drawn_to_scale(&self) -> bool {
         match self.diagram {
             DiagramKind::Auto | DiagramKind::Architecture => self.is_about_time(),
@@ -27,7 +26,6 @@ impl Scenario {
 
     /// The picture of a replicated run, never `Auto` or `Architecture`. Widgets and files only get the stage if they ask for it, but the playground
     /// `prefers_stage`.
-    #[doc(hidden)]
     pub fn diagram(&self, prefers_stage: bool) -> DiagramKind {
         match self.diagram {
             DiagramKind::Auto | DiagramKind::Architecture => self.usual_diagram(prefers_stage),
@@ -36,13 +34,11 @@ impl Scenario {
     }
 
     /// The racks' view draws this picture, so the scenario then shows only that view.
-    #[doc(hidden)]
     pub fn is_drawn_as_architecture(&self) -> bool {
         self.diagram == DiagramKind::Architecture
     }
 
     /// The picture that the scenario gets if it names none.
-    #[doc(hidden)]
     pub fn usual_diagram(&self, prefers_stage: bool) -> DiagramKind {
         match (self.is_about_time(), prefers_stage && !self.is_challenge()) {
             (true, _) => DiagramKind::Scale,
@@ -65,14 +61,12 @@ impl Scenario {
     }
 
     /// The subject of the example. Unlike [`focus`](Self::focus) it survives edits, but not another kind of replication.
-    #[doc(hidden)]
     pub fn example_focus(&self) -> Option<Focus> {
         let is_same_kind = || self.experiment.traits() == self.example().experiment.traits();
         (!self.preset.is_blank() && is_same_kind()).then_some(self.preset.focus)
     }
 
     /// The index of the line whose request the reader follows.
-    #[doc(hidden)]
     pub fn followed_line(&self) -> Option<usize> {
         self.followed_event.map(|number| number as usize - 1)
     }
@@ -101,7 +95,7 @@ mod tests {
 
     #[test]
     fn the_reader_goes_on_following_a_request_that_moves() {
-        let scenario = parse("v=1&s=blank-leader&do=5.put.x.1_30.get.x&follow=2").scenario;
+        let scenario = parse("v=2&s=blank-leader&do=5.put.x.1_30.get.x&follow=2").scenario;
         let after = |edit| scenario.with_edit(&edit).unwrap().followed_line();
         assert_eq!(after(Edit::ReplaceLine(1, ScriptLine::read("2.get.x").unwrap())), Some(0));
         assert_eq!(after(Edit::AddLine(ScriptLine::read("9.kill.n1").unwrap())), Some(2));
@@ -110,7 +104,7 @@ mod tests {
 
     #[test]
     fn only_runs_about_time_open_to_scale_and_a_link_overrules_that() {
-        let is_to_scale = |rest: &str| parse(&format!("v=1&s={rest}")).scenario.is_drawn_to_scale();
+        let is_to_scale = |rest: &str| parse(&format!("v=2&s={rest}")).scenario.is_drawn_to_scale();
         assert!(["crash-modes", "far-apart", "lag-alert", "raft&picture=scale"].into_iter().all(is_to_scale));
         let stories = ["raft", "crash-modes&modes=1", "crash-modes&until=60s", "sync-async&picture=story"];
         assert!(!stories.into_iter().any(is_to_scale));

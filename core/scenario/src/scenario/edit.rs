@@ -96,13 +96,12 @@ impl Edit {
 
 impl Scenario {
     /// Returns the scenario after an edit. The error is a sentence for the user.
-    #[doc(hidden)]
     pub fn with_edit(&self, edit: &Edit) -> Result<Scenario, String> {
         let mut next = self.clone();
         match edit {
             Edit::Preset(preset) => {
                 let known = self.vocabulary.preset(preset.id).ok_or("there is no such example")?;
-                let example = known.scenario_in(self.vocabulary).opened();
+                let example = known.scenario_in(self.vocabulary);
                 next = Scenario { theme: self.theme, text: self.text, ..example };
             }
             Edit::Set(key, value) => next.set(key, value)?,
@@ -129,8 +128,8 @@ impl Scenario {
                 next.after_change(&self.now);
             }
         }
-        if matches!(edit, Edit::Set(..)) && next.has_new_system(self) {
-            next = next.opened();
+        if matches!(edit, Edit::Set(..)) && !next.has_same_systems(self) {
+            next.follow_systems(self);
         }
         if !matches!(edit, Edit::Preset(_)) {
             (self.vocabulary.follow_plot)(&mut next, self)?;
@@ -142,7 +141,6 @@ impl Scenario {
     }
 
     /// Applies several edits as one change to the cluster: the page shows their combined effect.
-    #[doc(hidden)]
     pub fn with_edits(&self, edits: &[Edit]) -> Result<Scenario, String> {
         let edited = edits.iter().try_fold(self.clone(), |scenario, edit| scenario.with_edit(edit))?;
         Ok(edited.changed_from(self))
@@ -513,7 +511,7 @@ mod tests {
     fn an_example_keeps_its_subject_until_it_is_changed() {
         for preset in preset::all() {
             let opened = preset::first().scenario().with_edit(&Edit::Preset(preset)).unwrap();
-            let by_link = parse(&alloc::format!("v=1&s={}", preset.id)).scenario;
+            let by_link = parse(&alloc::format!("v=2&s={}", preset.id)).scenario;
             assert_eq!([opened.focus(), by_link.focus()], [Some(preset.focus); 2], "{}", preset.id);
         }
         let ring = preset::first().scenario();

@@ -1,10 +1,8 @@
 //! The settings of the simulation: replication, network, disks, clocks, clients, and a script of operations and faults.
 //! `results::Simulation` in `quorate-model` runs them.
 
-use super::{AddedToRun, Case, Cluster, Mode, Replication, ReplicationTraits, Text, grammar};
-use crate::released::Script;
+use super::{Case, Cluster, Mode, Replication, ReplicationTraits, Text, grammar};
 use crate::{
-    protocol::Behaviour,
     quorum::Level,
     sim::{Ends, Latency, Peer},
     util::{ClientId, IdMap, NodeId, PartitionId, Unit, limit},
@@ -16,7 +14,6 @@ use alloc::{string::String, vec::Vec};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Experiment {
     pub(crate) replication: Replication,
-    pub(crate) behaviour: Behaviour,
     pub(crate) is_sharded: bool,
     /// One to three sets of rules that run side by side, with the same random seed.
     pub(crate) modes: Vec<Mode>,
@@ -36,7 +33,7 @@ pub struct Experiment {
     /// The duration of a disk flush, unless overridden in `disks`.
     pub(crate) disk_ns: u64,
     pub(crate) disks: IdMap<u64>,
-    /// The time that a follower takes to apply one log entry, unless overridden in `applies`. Used only with [`Behaviour::V2`].
+    /// The time that a follower takes to apply one log entry, unless overridden in `applies`.
     pub(crate) apply_ns: u64,
     pub(crate) applies: IdMap<u64>,
     /// The client's timeout for a response.
@@ -49,10 +46,15 @@ pub struct Experiment {
     pub(crate) clients: u32,
     /// The pause between a response and the client's next operation.
     pub(crate) think_ns: u64,
-    pub(crate) added: AddedToRun,
+    /// The number of the candidate that is promoted in a tie, from 1.
+    pub tie: u32,
+    /// The share of a real system's round that is still to come when the run starts, in percent.
+    pub phase: u32,
+    /// True if the nodes of Elasticsearch elect their master. Otherwise it is the monitor.
+    pub is_master_elected: bool,
     pub(crate) arrival: Arrival,
     /// The script, sorted by time. Lines with the same time run in list order.
-    pub(crate) script: Script,
+    pub(crate) script: Vec<ScriptLine>,
     /// The time at which the simulation ends.
     pub(crate) until_ns: u64,
     /// The simulated time shown on the page. `None` means the end of the run.
@@ -74,7 +76,6 @@ impl Experiment {
     pub(super) fn start() -> Self {
         Experiment {
             replication: Replication::Single,
-            behaviour: Behaviour::V1,
             is_sharded: false,
             modes: [Mode::START].into(),
             first_leader: None,
@@ -93,9 +94,11 @@ impl Experiment {
             cases: [Case::START].into(),
             clients: 1,
             think_ns: 0,
-            added: AddedToRun::START,
+            tie: 1,
+            phase: 50,
+            is_master_elected: false,
             arrival: Arrival::Closed,
-            script: Script::default(),
+            script: Vec::new(),
             until_ns: 2_000 * MS,
             at_ns: None,
             stated: Vec::new(),
@@ -108,10 +111,6 @@ impl Experiment {
 
     pub const fn traits(&self) -> ReplicationTraits {
         self.replication.traits()
-    }
-
-    pub const fn behaviour(&self) -> Behaviour {
-        self.behaviour
     }
 
     /// One to three sets of rules that run side by side.
@@ -166,24 +165,17 @@ impl Experiment {
 
     /// The time that a node takes to apply one log entry as a follower.
     pub fn apply_ns(&self, id: NodeId) -> u64 {
-        self.applies().find(|(node, _)| *node == id).map_or(self.default_apply_ns(), |(_, ns)| ns)
-    }
-
-    /// Like [`apply_ns`](Self::apply_ns), but also in [`Behaviour::V1`]. The model of load has always used the setting.
-    #[doc(hidden)]
-    pub fn apply_setting_ns(&self, id: NodeId) -> u64 {
         self.applies.get(id).copied().unwrap_or(self.apply_ns)
     }
 
     /// The default time to apply an entry, for nodes without an override.
     pub const fn default_apply_ns(&self) -> u64 {
-        if matches!(self.behaviour, Behaviour::V1) { 0 } else { self.apply_ns }
+        self.apply_ns
     }
 
     /// Per-node overrides of the time to apply a log entry.
     pub fn applies(&self) -> impl Iterator<Item = (NodeId, u64)> {
-        let is_used = self.behaviour >= Behaviour::V2;
-        self.applies.iter().filter(move |_| is_used).map(|(id, ns)| (id, *ns))
+        self.applies.iter().map(|(id, ns)| (id, *ns))
     }
 
     /// The duration of a disk flush on this node.
@@ -244,7 +236,6 @@ impl Experiment {
     }
 
     /// The script's lines, sorted by time.
-    #[doc(hidden)]
     pub fn script_lines(&self) -> &[ScriptLine] {
         &self.script
     }

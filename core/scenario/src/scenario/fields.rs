@@ -31,7 +31,7 @@ impl Fields {
 
     pub fn parse(&self) -> Parsed {
         super::parse(
-            &self.0.iter().fold(String::from("v=1"), |all, (key, value)| format!("{all}&{key}={value}")),
+            &self.0.iter().fold(String::from("v=2"), |all, (key, value)| format!("{all}&{key}={value}")),
         )
     }
 }

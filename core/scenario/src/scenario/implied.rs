@@ -1,7 +1,7 @@
 //! The values that a text gets without a line for them: its length, and the layout and the timeout of its system. A change that
 //! we propose must give the run that the reader gets by typing it, so it derives them again.
 
-use super::{Asking, Edit, Fields, Mention, Pane, Scenario, Setting};
+use super::{Edit, Fields, Mention, Pane, Scenario, Setting};
 use crate::scenario::key;
 use crate::{
     trace::Trace,
@@ -14,7 +14,6 @@ type Player<'a> = &'a dyn Fn(&Scenario) -> Option<Trace>;
 
 impl Scenario {
     /// The length of a text without `run for`, unless a real system needs longer.
-    #[doc(hidden)]
     pub fn usual_length_ns(&self) -> u64 {
         const RUNS_ON_NS: u64 = 2 * SECOND_NS;
         if !self.plot.is_empty() {
@@ -33,24 +32,14 @@ impl Scenario {
     }
 
     /// The length with which the failovers, requests and repairs of its real systems are over. `None` if it is long enough.
-    #[doc(hidden)]
     pub fn settled_length_ns(&self, play: Player<'_>) -> Option<u64> {
         self.experiment.traits().pane.filter(|pane| self.has_system() && self.shows(*pane))?;
         let setups = (0..self.modes().len()).filter_map(|at| self.only_mode(at).unfinished(play));
         setups.map(|it| it.until_ns).max()
     }
 
-    /// The field with the client's timeout in the first setup's system. Hot spots have clients of their own.
-    #[doc(hidden)]
-    pub fn patience(&self) -> Option<(&'static str, String)> {
-        let has_events = self.is_played();
-        let chosen = self.modes()[0].system.as_ref().filter(|_| has_events && !self.shows(Pane::Load))?;
-        Some(("timeout", chosen.client_timeout()?.into()))
-    }
-
     /// The edits that give a setup's system other settings, written as in an address. Choosing them resets every rule, so the
     /// edits also put back those that the reader has set.
-    #[doc(hidden)]
     pub fn retuning(&self, mode: usize, settings: &str) -> Vec<Edit> {
         let choice = |settings: &str| Edit::set(&key::of(key::SET, mode + 1), settings);
         let reset = self.with_edit(&choice(&self.setting(&key::of(key::SET, mode + 1))));
@@ -66,7 +55,6 @@ impl Scenario {
     }
 
     /// An edit for each setting in which `goal` differs. Both have the same setups.
-    #[doc(hidden)]
     pub fn edits_towards(&self, goal: &Scenario) -> Vec<Edit> {
         let mut edits = Vec::new();
         for setting in self.vocabulary.settings() {
@@ -83,10 +71,13 @@ impl Scenario {
     }
 
     /// This edit of `original`, with the values that a text would derive for it. Those that the reader has chosen stay.
-    #[doc(hidden)]
     #[must_use]
     pub fn typed_into(mut self, original: &Scenario, play: Player<'_>) -> Scenario {
-        let implied = |it: &Scenario| it.system_layout().into_iter().chain(it.patience()).collect::<Vec<_>>();
+        let implied = |it: &Scenario| {
+            let mut fields = it.system_layout();
+            fields.push((key::TIMEOUT, it.usual_timeout(&it.modes()[0])));
+            fields
+        };
         if original.preset().is_blank() && original.has_system() {
             let (old, example) = (implied(original), original.example());
             let value = |all: &[(&str, String)], key: &str| {

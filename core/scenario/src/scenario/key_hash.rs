@@ -78,7 +78,6 @@ impl KeyHash {
 
 impl Cluster {
     /// Takes precedence over [`hash`](Self::hash) for keys. Without a ring, `RandomPartitioner` is plain MD5.
-    #[doc(hidden)]
     pub fn key_hash(&self) -> KeyHash {
         if self.scheme() == SchemeKind::Ring { self.hash } else { KeyHash::of(self.hash.function) }
     }

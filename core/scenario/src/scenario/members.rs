@@ -25,7 +25,6 @@ impl MemberPlan {
     }
 
     /// True if a script line before `line` removed the node while it was down.
-    #[doc(hidden)]
     pub fn is_gone(&self, id: NodeId, line: usize) -> bool {
         self.changes.iter().any(|change| change.is_dead && change.leaves == Some(id) && change.line < line)
     }

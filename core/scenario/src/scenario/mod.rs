@@ -17,13 +17,11 @@
 //! - A [`Vocabulary`] selects settings and examples, so that a program can leave out the others.
 
 mod act;
-mod added;
 mod address;
 mod alternative;
 mod asking;
 mod aspects;
 mod authors_words;
-mod behaviour;
 mod cluster;
 mod commit_options;
 pub mod compressed;
@@ -68,18 +66,17 @@ mod show;
 mod staleness_options;
 mod stated;
 mod system;
+pub(crate) mod system_defaults;
 mod text;
 mod variations;
 mod vocabulary;
 
 pub use crate::clocks::{ClockOptions, ClockStory, Safeguard};
 pub use crate::{protocol::MemberChange, workload::Attachment};
-pub use added::{Added, AddedToRun};
 pub use address::{Parsed, parse, parse_and_check_events};
 pub use alternative::Alternative;
-pub use asking::{Asking, Budget, Never, Symptom, Wanted};
+pub use asking::{Budget, Never, Symptom, Wanted};
 pub use authors_words::{AuthorsHeadline, NoteSubject};
-pub use behaviour::default_behaviour;
 pub use cluster::{Cluster, Departure, Node, TokenRule, TokenSpec};
 pub use commit_options::{CommitOptions, CommitStory};
 pub use diagram::DiagramKind;
@@ -101,9 +98,7 @@ pub use move_options::{Method, MoveOptions, OldTable, Verification};
 pub use named_keys::KeyPicture;
 pub use naming::{Nameable, Naming, next_name};
 pub use narration::{Expectation, Expected, Narration, Trouble};
-pub use plot::{
-    Action, Expect, Flaw, Flow, Keyspace, Measurement, NewKeys, PLOT_SETTINGS, PlotLine, Threshold, When,
-};
+pub use plot::{Action, Flaw, Flow, Keyspace, Measurement, NewKeys, PLOT_SETTINGS, PlotLine, When};
 pub use preset::{Example, Focus, Topic};
 pub use problem::{Code, Problem};
 pub use query_options::{Colour, IndexKind, OrderKey, QueryOptions, QueryPanel};

@@ -3,7 +3,6 @@
 
 use crate::{
     protocol::{
-        Behaviour,
         leader_follower::{self, Quirks},
         leaderless, multi_leader,
     },
@@ -69,7 +68,6 @@ impl Mode {
 
     /// The real system's setting that decides a rule: with another of its usual values, `differs` is true of this mode and that one.
     /// Settings that don't have their default come first.
-    #[doc(hidden)]
     pub fn deciding_setting(&self, differs: fn(&Mode, &Mode) -> bool) -> Option<&'static SystemSetting> {
         let chosen = self.system.as_ref()?;
         let with = |chosen: SystemConfig| {
@@ -90,7 +88,6 @@ impl Mode {
     }
 
     /// True if the reader has replaced a rule of the real system: `differs` is true of the system's mode and this one.
-    #[doc(hidden)]
     pub fn overrules(&self, differs: fn(&Mode, &Mode) -> bool) -> bool {
         self.system.as_ref().is_some_and(|chosen| {
             let mut mode = Mode::START;
@@ -99,19 +96,10 @@ impl Mode {
         })
     }
 
-    /// True if a leader that was replaced during a pause steps down only after a while in the real system. Before
-    /// [`Behaviour::V4`], the simulated one does so at once.
-    pub fn real_leader_steps_down_late(&self) -> bool {
-        self.leader.fence != leader_follower::Fence::None
-            && self.system.as_ref().is_some_and(|chosen| chosen.system().demotes_late())
-    }
-
-    /// The rules of a leader as they run in this behaviour, and what the real system does beyond them.
-    #[doc(hidden)]
-    pub fn quirks(&self, behaviour: Behaviour) -> (leader_follower::Rules, Quirks) {
+    /// The rules of a leader as they run, and what the real system does beyond them.
+    pub fn quirks(&self) -> (leader_follower::Rules, Quirks) {
         let mut rules = self.leader.clone();
-        let quirks =
-            self.system.as_ref().map_or(Quirks::PLAIN, |chosen| chosen.quirks(behaviour, &mut rules));
+        let quirks = self.system.as_ref().map_or(Quirks::PLAIN, |chosen| chosen.quirks(&mut rules));
         (rules, quirks)
     }
 

@@ -5,7 +5,6 @@ use super::{
     Keys, LoadOptions, MergingOptions, Mode, MoveOptions, Pane, QueryOptions, RaftOptions, RangeOptions,
     SchemeKind, ScriptLine, Show, StalenessOptions, Text, Vocabulary, preset,
 };
-use crate::released::Script;
 use crate::{
     quorum::{Level, Quorum, QuorumError},
     util::DcId,
@@ -27,7 +26,20 @@ pub struct Scenario {
     pub(crate) experiment: Experiment,
     pub(super) keys: Keys,
     pub(super) pick: Text,
-    pub(super) added: super::Added,
+    /// Keys that the author has named, to show where they go.
+    pub named_keys: Vec<Text>,
+    pub key_picture: super::KeyPicture,
+    /// The kind of new keys in a plot, if the author has chosen one.
+    pub new_keys: Option<super::NewKeys>,
+    /// True if a line of the text says more than this scenario, so that no expectation can be checked.
+    pub is_read_loosely: bool,
+    /// False if the author gave only the order of events, so that pictures leave out their times.
+    pub shows_times: bool,
+    /// Set if the scenario asks what can go wrong.
+    pub wanted: Option<super::Wanted>,
+    pub nevers: Vec<super::Never>,
+    pub headline: Option<super::AuthorsHeadline>,
+    pub notes: Vec<(super::NoteSubject, String)>,
     pub(super) show: Show,
     pub(super) level: Level,
     /// The client's data centre, for local consistency levels. Defaults to the first data centre.
@@ -44,7 +56,6 @@ pub struct Scenario {
     pub(super) moving: MoveOptions,
     pub(super) clocks: ClockOptions,
     pub(super) plot: Vec<super::PlotLine>,
-    pub(super) measurements: super::plot::Measurements,
     pub(super) alternative: Option<super::Alternative>,
     pub(super) diagram: super::DiagramKind,
     /// Counts from 1.
@@ -79,16 +90,7 @@ pub enum TextSize {
 }
 
 impl Scenario {
-    /// The example before any edits. It keeps this scenario's behaviour, which depends on how old the link is.
-    #[must_use]
-    pub fn unedited(&self) -> Scenario {
-        let mut example = self.example();
-        example.experiment.behaviour = self.experiment.behaviour;
-        example
-    }
-
     /// The same scenario as changes to another example. Its nodes keep their names, and so their tokens.
-    #[doc(hidden)]
     #[must_use]
     pub fn starting_from(&self, preset: &'static Example) -> Scenario {
         let mut own = Scenario { vocabulary: Vocabulary::FULL, preset, ..self.clone() };
@@ -106,7 +108,7 @@ impl Scenario {
     /// The topic of the example's headline. `None` once the user has edited the cluster or the simulation, since the headline
     /// is then about that edit.
     pub fn focus(&self) -> Option<Focus> {
-        let start = self.unedited();
+        let start = self.example();
         let is_same_cluster =
             (&self.now, &self.before, &self.other) == (&start.now, &start.before, &start.other);
         let is_same = is_same_cluster && self.experiment.is_same_except_time_shown(&start.experiment);
@@ -221,27 +223,18 @@ impl Scenario {
     pub fn calm(&self) -> Scenario {
         Scenario {
             now: self.now.all_on(),
-            experiment: Experiment { script: Script::default(), ..self.experiment.clone() },
+            experiment: Experiment { script: Vec::new(), ..self.experiment.clone() },
             ..self.clone()
         }
     }
 
-    /// The same cluster and rules, with one client that runs `script` and never retries. Forecasts use it, so it has the
-    /// [default behaviour](super::default_behaviour). The script must be in order, and may be longer than an address allows.
-    #[doc(hidden)]
+    /// The same cluster and rules, with one client that runs `script` and never retries. Forecasts use it.
+    /// The script must be in order, and may be longer than an address allows.
     #[must_use]
     pub fn probed(&self, script: Vec<ScriptLine>, until_ns: u64, timeout_ns: u64) -> Scenario {
         let (calm, cases) = (self.calm(), [Case::START].into());
-        let experiment = Experiment {
-            behaviour: super::default_behaviour(self.has_system()),
-            cases,
-            clients: 1,
-            script: script.into(),
-            until_ns,
-            timeout_ns,
-            retries: 0,
-            ..calm.experiment
-        };
+        let experiment =
+            Experiment { cases, clients: 1, script, until_ns, timeout_ns, retries: 0, ..calm.experiment };
         Scenario { experiment, ..calm }
     }
 

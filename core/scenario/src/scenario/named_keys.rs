@@ -28,12 +28,12 @@ pub(super) fn read(scenario: &mut Scenario, value: &str, _: Strictness) -> Resul
     if keys.len() > MAX_NAMED {
         return Err(Problem::new(Code::Range, value, format!("has more than {MAX_NAMED} keys: remove some")));
     }
-    scenario.added.named_keys = keys;
+    scenario.named_keys = keys;
     Ok(())
 }
 
 pub(super) fn write(scenario: &Scenario) -> String {
-    match &scenario.added.named_keys[..] {
+    match &scenario.named_keys[..] {
         [] => NONE.into(),
         [only] if only.as_str() == NONE => "-6Eone".into(),
         keys => keys.iter().map(Text::escaped).collect::<Vec<_>>().join("_"),
@@ -42,12 +42,11 @@ pub(super) fn write(scenario: &Scenario) -> String {
 
 impl Scenario {
     /// True if the ring or the racks are drawn as a comparison of where single keys go.
-    #[doc(hidden)]
     pub fn is_drawn_as_keys(&self) -> bool {
         if self.is_drawn_as_architecture() {
             return false;
         }
-        match self.added.key_picture {
+        match self.key_picture {
             KeyPicture::Auto => self.is_about_keys(),
             KeyPicture::On => self.shows_ring() || self.shows_racks(),
             KeyPicture::Off => false,
@@ -55,7 +54,6 @@ impl Scenario {
     }
 
     /// True if keys are named, or if nothing but the way of partitioning has been said about the cluster.
-    #[doc(hidden)]
     pub fn is_about_keys(&self) -> bool {
         let is_plain = |cluster: &Cluster| {
             cluster.placement() == PlacementKind::Walk
@@ -64,7 +62,7 @@ impl Scenario {
                 && cluster.nodes().iter().all(|node| node.site == cluster.nodes()[0].site)
         };
         let is_alone = |pane: Pane| Pane::VARIANTS.iter().all(|other| self.shows(*other) == (*other == pane));
-        if !self.added.named_keys.is_empty() {
+        if !self.named_keys.is_empty() {
             return self.shows_ring() || self.shows_racks();
         }
         let is_about_partitioning = || match self.now.scheme() {
@@ -83,7 +81,6 @@ impl Scenario {
     }
 
     /// The view that draws a pane. The racks' code has the picture of keys, so that a ring loads without it.
-    #[doc(hidden)]
     pub fn draws(&self, pane: Pane) -> bool {
         match pane {
             Pane::Ring | Pane::Racks if self.is_drawn_as_keys() => pane == Pane::Racks,
@@ -92,7 +89,6 @@ impl Scenario {
     }
 
     /// The scenario of the second cluster alone. It has gone through the same change of nodes as the first.
-    #[doc(hidden)]
     pub fn second_setup(&self) -> Option<Scenario> {
         let now = self.other.clone()?;
         let mut before = now.clone();

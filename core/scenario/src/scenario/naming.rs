@@ -125,7 +125,7 @@ mod tests {
             ("n1.db1", "n4"),
         ];
         for (names, expected) in cases {
-            let scenario = parse(&format!("v=1&s=blank&nodes=3&names={names}")).scenario;
+            let scenario = parse(&format!("v=2&s=blank&nodes=3&names={names}")).scenario;
             let grown = scenario.with_edit(&Edit::AddNode).unwrap();
             assert_eq!([next_name(scenario.now()), grown.now().name(NodeId(4))], [expected; 2], "{names}");
             assert_eq!(parse(&grown.address()).scenario, grown, "{names}");

@@ -30,6 +30,8 @@ pub enum Expected {
     Holds(Guarantee),
     /// The last read of a key finds this value, or nothing.
     LastRead(Text, Option<Text>),
+    /// A number of a plot reaches its threshold. "Under" expects that it doesn't.
+    Number(super::Measurement),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
@@ -60,7 +62,15 @@ impl Scenario {
         &self.narration
     }
 
-    #[doc(hidden)]
+    /// In the author's order.
+    pub fn expectations(&self) -> &[Expectation] {
+        &self.narration.expectations
+    }
+
+    pub const fn has_expectations(&self) -> bool {
+        !self.narration.expectations.is_empty()
+    }
+
     pub const fn is_challenge(&self) -> bool {
         self.challenge.is_some()
     }

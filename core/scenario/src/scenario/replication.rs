@@ -60,7 +60,6 @@ impl Replication {
     }
 
     /// True if a request of this kind can have a consistency level of its own.
-    #[doc(hidden)]
     pub const fn takes_level(self, kind: OpKind) -> bool {
         match self {
             Replication::Leaderless => true,

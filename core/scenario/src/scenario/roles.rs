@@ -44,7 +44,6 @@ impl Verb {
 
 impl Experiment {
     /// The script as it was played in a run, with nodes in place of roles. A role that nobody had stays.
-    #[doc(hidden)]
     pub fn played_lines(&self, trace: &Trace) -> Cow<'_, [ScriptLine]> {
         let mut script = Cow::from(self.script_lines());
         for (line, cast) in &trace.casts {

@@ -11,11 +11,10 @@ use alloc::{format, string::String, vec::Vec};
 impl Scenario {
     /// The same scenario with a different script. The caller must ensure that the script is sorted by time and within the limits
     /// for an address.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_script(&self, script: Vec<ScriptLine>) -> Scenario {
         let mut next = self.clone();
-        *next.experiment.script = script;
+        next.experiment.script = script;
         next
     }
 

@@ -34,7 +34,6 @@ pub struct Unfinished {
 
 impl Scenario {
     /// About the first setup. `None` without a real system, and if waiting changes nothing. `play` runs a scenario.
-    #[doc(hidden)]
     pub fn unfinished(&self, play: &dyn Fn(&Scenario) -> Option<Trace>) -> Option<Unfinished> {
         let (end_ns, mode) = (self.experiment.until_ns, &self.modes()[0]);
         let chosen = mode.system.as_ref().filter(|_| !self.experiment.script.is_empty())?;

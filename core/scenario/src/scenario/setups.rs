@@ -77,14 +77,12 @@ impl Scenario {
     }
 
     /// The number of setups. They compare modes, or else hot spots, or else two clusters.
-    #[doc(hidden)]
     pub fn setup_count(&self) -> usize {
         let counts = [self.modes().len(), self.experiment.cases.len(), 1 + usize::from(self.other.is_some())];
         counts.into_iter().find(|count| *count > 1).unwrap_or(1)
     }
 
     /// The setup with this index, as a scenario of its own.
-    #[doc(hidden)]
     #[must_use]
     pub fn only_setup(&self, at: usize) -> Scenario {
         let (mut only, modes, cases) = (self.only_mode(at), self.modes().len(), &self.experiment.cases);
@@ -98,34 +96,29 @@ impl Scenario {
     }
 
     /// The scenario in which the hot spot with this index runs. If each has a mode, it is that mode's.
-    #[doc(hidden)]
     #[must_use]
     pub fn of_case(&self, at: usize) -> Scenario {
         self.only_mode(if self.modes().len() == self.experiment.cases.len() { at } else { 0 })
     }
 
-    /// The number of modes before the first with another kind of replication. The released `Run::simulations` has only these.
-    #[doc(hidden)]
+    /// The number of modes before the first with another kind of replication. `Run::simulations` has only these.
     pub fn alike_modes(&self) -> usize {
         let is_alike = |at: &usize| self.only_mode(*at).experiment.traits() == self.experiment.traits();
         1 + (1..self.modes().len()).take_while(is_alike).count()
     }
 
     /// True if this mode runs on the cluster of the comparison.
-    #[doc(hidden)]
     pub fn has_other_cluster(&self, mode: usize) -> bool {
         self.own_values.iter().any(|own| (own.mode, own.key) == (mode, OTHER_CLUSTER))
     }
 
     /// The keys of the settings that a later setup keeps at their shared value, although its system would choose another.
-    #[doc(hidden)]
     pub fn pinned_keys(&self) -> impl Iterator<Item = &'static str> {
         self.own_values.iter().filter(|own| own.value == self.setting(own.key)).map(|own| own.key)
     }
 
     /// Gives a later mode the cluster and the clients of `alone`. With `is_other`, it starts from the cluster of the comparison,
     /// and follows its edits.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_setup(mut self, mode: usize, alone: &Scenario, is_other: bool) -> Scenario {
         self.own_values.retain(|own| own.mode != mode);
@@ -140,9 +133,20 @@ impl Scenario {
         self
     }
 
+    /// Gives a later mode this value of a shared setting.
+    pub(super) fn set_own_value(&mut self, mode: usize, key: &'static str, value: &str) {
+        self.own_values.retain(|own| (own.mode, own.key) != (mode, key));
+        let shared = self.only_mode(mode);
+        let mut alone = shared.clone();
+        alone.read_quietly(key, value);
+        if alone.setting(key) != shared.setting(key) {
+            let at = self.own_values.partition_point(|own| own.mode <= mode);
+            self.own_values.insert(at, OwnValue { mode, key, value: alone.setting(key) });
+        }
+    }
+
     /// The settings that all modes share, but that a setup can have its own value for: the cluster, the protocol, what
     /// systems choose, and a plot's settings.
-    #[doc(hidden)]
     pub fn shared_settings(&self) -> impl Iterator<Item = &'static Setting> + use<> {
         let chosen: Vec<_> = named().flat_map(|system| settings_of(&SystemConfig::new(system))).collect();
         let of_plot: &[&str] = if self.plot.is_empty() { &[] } else { &super::PLOT_SETTINGS };

@@ -2,30 +2,27 @@
 
 use super::{Load, Mode, Scenario, Verb};
 use crate::{
-    protocol::Behaviour,
     storage::conflict::Conflict,
     trace::Actor,
     util::{ClientId, OrderBy, Unit, limit},
 };
 use alloc::{format, string::String, vec::Vec};
 
-impl Scenario {
+impl Mode {
     /// True if a majority of the leaders goes on without the others, as in Galera.
-    #[doc(hidden)]
-    pub fn has_primary_component(&self, mode: &Mode) -> bool {
-        self.experiment.behaviour() >= Behaviour::V4
-            && mode.system.is_some()
-            && mode.quorum.conflict == Conflict::Certify
+    pub fn has_primary_component(&self) -> bool {
+        self.system.is_some() && self.quorum.conflict == Conflict::Certify
     }
+}
 
+impl Scenario {
     /// The places that have a leader each: the data centres or, in Galera, the nodes. Those come from each data centre in turn.
-    #[doc(hidden)]
     pub fn leader_places(&self) -> Vec<Unit> {
         let (nodes, dcs) = (self.now.nodes(), self.now.dcs());
         let has_changes =
             self.experiment.script.iter().any(|line| matches!(line.verb, Verb::Add(_) | Verb::Remove(_)));
         let is_plain = !has_changes && !self.experiment.is_sharded();
-        if !is_plain || nodes.len() == dcs.len() || !self.has_primary_component(&self.modes()[0]) {
+        if !is_plain || nodes.len() == dcs.len() || !self.modes()[0].has_primary_component() {
             return dcs.into_iter().map(Unit::Dc).collect();
         }
         let turn = |at: usize| nodes[..at].iter().filter(|other| other.site.dc == nodes[at].site.dc).count();

@@ -4,7 +4,7 @@
 
 use super::{Code, Experiment, Problem, Scenario, grammar::NONE};
 use crate::scenario::key;
-use crate::{protocol::Behaviour, real_systems::SystemConfig, util::limit};
+use crate::{real_systems::SystemConfig, util::limit};
 use alloc::{format, string::String, vec::Vec};
 
 /// A text can't have more lines that matter here.
@@ -63,7 +63,6 @@ pub(super) fn write(all: &[Mention]) -> String {
 }
 
 impl Experiment {
-    #[doc(hidden)]
     pub fn stated(&self) -> &[Mention] {
         &self.stated
     }
@@ -71,7 +70,6 @@ impl Experiment {
 
 impl Scenario {
     /// The same scenario, where the author has also written this line.
-    #[doc(hidden)]
     #[must_use]
     pub fn stating(mut self, line: Mention) -> Scenario {
         let stated = &mut self.experiment.stated;
@@ -97,12 +95,10 @@ impl Scenario {
 
     /// The number of nodes that have the data, in a run with one leader and no placement. That is all of them, unless the author
     /// has chosen a replication factor for a system that has one.
-    #[doc(hidden)]
     pub fn unplaced_copies(&self) -> usize {
         let (nodes, copies) = (self.now.nodes().len(), self.now.total_copies());
         let is_chosen = || copies != self.example().now.total_copies() || self.states("rf");
-        let is_obeyed = self.modes()[0].system.as_ref().is_some_and(SystemConfig::has_replication_factor)
-            && self.experiment.behaviour >= Behaviour::V4;
+        let is_obeyed = self.modes()[0].system.as_ref().is_some_and(SystemConfig::has_replication_factor);
         if is_obeyed && is_chosen() { nodes.min(copies as usize) } else { nodes }
     }
 }

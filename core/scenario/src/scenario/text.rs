@@ -12,7 +12,6 @@ pub struct Text(String);
 
 impl Text {
     /// The atom for a key without a value, which a compare-and-set can ask for.
-    #[doc(hidden)]
     pub const NO_VALUE: &str = "-";
 
     /// The only empty text. An address writes it as `NO_VALUE`.

@@ -14,7 +14,6 @@ const MAX_VALUES: usize = 12;
 
 impl Scenario {
     /// True if `differ` holds for this setup and the same one with another value in a line. `None` if no other value is known.
-    #[doc(hidden)]
     pub fn depends_on(&self, line: &Mention, differ: &dyn Fn([&Scenario; 2]) -> bool) -> Option<bool> {
         let mut fields = Fields::of(self);
         self.pinned().for_each(|key| fields.set(key, self.setting(key)));
@@ -48,7 +47,6 @@ impl Scenario {
 
     /// True if a setting has the value that the system gives it, so that the address leaves it out, but another value of one of the
     /// system's own settings would change it. A line for it then overrules that one.
-    #[doc(hidden)]
     pub fn would_overrule(&self, key: &str) -> bool {
         let Some(chosen) = self.modes()[0].system.as_ref().filter(|_| self.modes().len() == 1) else {
             return false;

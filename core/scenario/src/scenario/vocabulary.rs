@@ -26,11 +26,13 @@ pub struct Vocabulary {
     pub(super) normalize: Option<Normalize>,
     /// Completes an edit of a scenario with a plot, which it also gets. It refuses one that keeps the plot from running.
     pub(super) follow_plot: fn(&mut Scenario, &Scenario) -> Result<(), String>,
+    pub(super) bring_system_defaults: fn(&mut Scenario, IsChosen<'_>),
     /// How a real system places its data.
     pub(crate) layout: fn(&Scenario) -> Vec<(&'static str, String)>,
     pub(crate) footing: fn(&Scenario, Pane, Option<&Trace>) -> Option<Footing>,
 }
 
+type IsChosen<'a> = &'a dyn Fn(&str) -> bool;
 type Unpack = fn(&str) -> Result<String, LongError>;
 type Normalize = fn(&ScriptLine) -> Result<ScriptLine, Problem>;
 
@@ -46,6 +48,7 @@ static FULL: Vocabulary = Vocabulary {
     unpack: Some(compressed::unpack),
     normalize: Some(normalize),
     follow_plot: Scenario::follow_plot,
+    bring_system_defaults: Scenario::read_system_defaults,
     layout: Scenario::layout_of_system,
     footing: Footing::find,
 };
@@ -57,6 +60,7 @@ static RING: Vocabulary = Vocabulary {
     unpack: None,
     normalize: None,
     follow_plot: |_, _| Ok(()),
+    bring_system_defaults: |_, _| {},
     layout: |_| Vec::new(),
     footing: |_, _, _| None,
 };
@@ -189,7 +193,7 @@ mod tests {
             Edit::set("theme", "dark"),
         ];
         for preset in Vocabulary::RING.presets() {
-            let address = format!("v=1&s={}", preset.id);
+            let address = format!("v=2&s={}", preset.id);
             let mut small = Vocabulary::RING.read(&address).expect("a ring");
             let mut full = parse(&address).scenario;
             assert_eq!(small, full, "{address}");
@@ -204,8 +208,8 @@ mod tests {
 
     #[test]
     fn the_ring_does_not_read_half_of_an_address() {
-        let long = format!("v=1&z={}", compressed::pack("v=1&s=ring"));
-        for address in ["v=1&s=raft", "v=1&s=ring&ack=semi.1", "?v=1&s=ring&ack=semi.1", "v=1&nodes=x", &long]
+        let long = format!("v=2&z={}", compressed::pack("v=2&s=ring"));
+        for address in ["v=2&s=raft", "v=2&s=ring&ack=semi.1", "?v=2&s=ring&ack=semi.1", "v=2&nodes=x", &long]
         {
             assert_eq!(Vocabulary::RING.read(address), None, "{address}");
         }
@@ -213,7 +217,7 @@ mod tests {
 
     #[test]
     fn other_settings_and_examples_need_the_full_vocabulary() {
-        let ring = Vocabulary::RING.read("v=1&s=ring").expect("a ring");
+        let ring = Vocabulary::RING.read("v=2&s=ring").expect("a ring");
         for edit in [Edit::set("ack", "semi.1"), Edit::Preset(preset::find("raft").expect("an example"))] {
             assert!(ring.with_edit(&edit).is_err());
             assert!(ring.clone().with_vocabulary(Vocabulary::FULL).with_edit(&edit).is_ok());

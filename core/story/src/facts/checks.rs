@@ -4,7 +4,7 @@ use super::{Fact, Point, end_of, last_write, operations};
 use alloc::vec::Vec;
 use quorate_causes::causes::FactKind;
 use quorate_model::{
-    consistency::{Fates, Guarantee, LossReason, Untested, Verdict, Violation, diverged_key},
+    consistency::{Fates, Guarantee, LossReason, Verdict, Violation, diverged_key},
     trace::{EventKind, OpAt, OpKind, Operation, Outcome, Trace},
 };
 
@@ -14,12 +14,6 @@ pub(super) fn add(facts: &mut Vec<Fact>, trace: &Trace, verdicts: &[Verdict]) {
     for verdict in verdicts.iter().filter(|it| !has_loss || it.rule != Guarantee::AcknowledgedKept) {
         facts.extend(verdict.violation().map(|violation| of_violation(trace, verdict.rule, violation)));
     }
-    let is_overturned = |rule: &Guarantee| {
-        verdicts.iter().any(|it| (it.rule, it.untested) == (*rule, Some(Untested::OlderBehaviour)))
-    };
-    let overturned = FactKind::GUARANTEES.into_iter().find(is_overturned);
-    facts
-        .extend(overturned.map(|rule| Fact::at_end(trace, Point::Overturned(rule, last_write(trace)), None)));
     facts.extend(failed(trace).map(|(op, _)| unanswered(trace, op)));
 }
 

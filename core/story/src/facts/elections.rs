@@ -63,7 +63,7 @@ pub(crate) fn all(elections: &Elections) -> Vec<Fact> {
     let ending = ending(elections);
     // A committed write that only stopped servers have is back as soon as a majority is.
     let comes_first = |fact: &Fact| match fact.point {
-        Point::Overturned(..) | Point::Lost { .. } => true,
+        Point::Lost { .. } => true,
         Point::Stranded(_) | Point::Broken { rule: Guarantee::Converged, .. } => false,
         Point::Unanswered(_) => ending.is_none(),
         Point::SavedAnyway { .. } => !ending.is_some_and(|it| it.is_harm()),

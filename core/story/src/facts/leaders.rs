@@ -46,7 +46,6 @@ pub(crate) fn all(run: &Leaders) -> Vec<Fact> {
         facts.iter().find(|it| matches!((ending.point, it.point), (Point::Fine(_), Point::Unanswered(_))));
     let ending = failed_read.copied().unwrap_or(ending);
     facts.insert(0, ending);
-    facts.order_by_key(|fact| !matches!(fact.point, Point::Overturned(..)));
     facts
 }
 

@@ -65,8 +65,7 @@ pub(crate) fn choose(story: &Story, whole: &Scenario, setup: usize, has_subject:
     let kept = kept.find_map(|rule| held(story, rule, worst.unwrap_or_else(all_well)));
     let is_news = |fact: &Fact| !matches!(fact.point, Point::Repaired { .. });
     let subject = || whole.example_focus().filter(|_| has_subject).and_then(of_focus);
-    let fact = kept
-        .filter(|_| worst.is_none_or(|it| !matches!(it.point, Point::Overturned(..) | Point::NoLeader(_))));
+    let fact = kept.filter(|_| worst.is_none_or(|it| !matches!(it.point, Point::NoLeader(_))));
     (fact.or(worst.filter(is_news)).or_else(subject).or(worst).unwrap_or_else(all_well), Interest::Rank)
 }
 
@@ -163,9 +162,9 @@ const fn kind_of(subject: &Expected) -> Option<FactKind> {
         Expected::Incident(Trouble::FailedRequest) => Some(FactKind::Unanswered),
         Expected::Incident(Trouble::Failover) => Some(FactKind::Failover),
         Expected::Holds(rule) => Some(of_guarantee(rule)),
-        Expected::Incident(Trouble::StoppedPartition | Trouble::OverloadedNode) | Expected::LastRead(..) => {
-            None
-        }
+        Expected::Incident(Trouble::StoppedPartition | Trouble::OverloadedNode)
+        | Expected::LastRead(..)
+        | Expected::Number(_) => None,
     }
 }
 

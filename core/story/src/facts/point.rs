@@ -132,8 +132,6 @@ pub enum Point {
         write: OpAt,
         node: ActorAt,
     },
-    /// An old link passes a check that the corrected simulation fails.
-    Overturned(Guarantee, Option<OpAt>),
     /// The guarantee that the author asks about holds, whatever else happens to these requests.
     Held(Guarantee, [Option<OpAt>; 3]),
     /// Nothing went wrong with this request, or with a run that has none.
@@ -183,7 +181,6 @@ impl Point {
             | Point::Bypassed(_, request)
             | Point::Miscounted { last: request, .. }
             | Point::Unsettled(request)
-            | Point::Overturned(_, request)
             | Point::Fine(request) => [request, None, None],
             Point::Held(_, requests) => requests,
             Point::Lagging { .. } => [None; 3],
@@ -201,7 +198,6 @@ impl Point {
                 | Point::CaughtUp(..)
                 | Point::Members(..)
                 | Point::Bypassed(..)
-                | Point::Overturned(..)
         )
     }
 }
@@ -230,7 +226,6 @@ impl Fact {
     pub fn rank(&self) -> (u8, (u8, usize)) {
         let tier = match self.point {
             _ if self.is_harm() => 0,
-            Point::Overturned(..) => 1,
             Point::Members(..) => 2,
             Point::SavedAnyway { read: Some(_), .. } => 3,
             Point::NoLeader(_) => 4,

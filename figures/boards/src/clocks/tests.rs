@@ -25,7 +25,7 @@ fn extreme_settings_give_a_legible_picture_and_working_suggestions() {
             let least = u32::from(key == "pause");
             format!("{key}={}", TIMES[(least + random.below(8 - least)) as usize])
         });
-        let address = format!("v=1&s=commit-wait&clocks={story}&guard={guard}&{}", times.join("&"));
+        let address = format!("v=2&s=commit-wait&clocks={story}&guard={guard}&{}", times.join("&"));
         let parsed = parse(&address);
         assert_eq!(parsed.problems, []);
         let results = results(parsed.scenario.clone());
@@ -48,7 +48,7 @@ fn extreme_settings_give_a_legible_picture_and_working_suggestions() {
 }
 
 fn svg(address: &str) -> String {
-    let results = results(parse(&format!("v=1&s={address}")).scenario);
+    let results = results(parse(&format!("v=2&s={address}")).scenario);
     to_svg(&(VIEW.picture)(&results, 840.0).unwrap(), Palette::Page)
 }
 

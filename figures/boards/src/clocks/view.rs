@@ -19,7 +19,7 @@ pub static ENTRY: Entry = Entry {
     pane: Pane::Clocks,
     title: "Clocks",
     group: Group::Replication,
-    example: "v=1&s=commit-wait",
+    example: "v=2&s=commit-wait",
     about: "Timestamps from clocks that disagree",
     has_player: true,
     check: |_| Ok(()),

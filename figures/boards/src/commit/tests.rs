@@ -31,7 +31,7 @@ fn random_faults_give_a_legible_picture_and_working_suggestions() {
         ];
         let fields = settings
             .map(|(key, values)| format!("{key}={}", values[random.below(values.len() as u32) as usize]));
-        let address = format!("v=1&s=payment&commit={story}&{}", fields.join("&"));
+        let address = format!("v=2&s=payment&commit={story}&{}", fields.join("&"));
         let results = results(&address);
         for (width, is_compact) in [(1_216.0, false), (640.0, true), (358.0, false), (296.0, true)] {
             for is_lesson in [false, true].into_iter().filter(|is_lesson| is_compact || !is_lesson) {
@@ -51,7 +51,7 @@ fn random_faults_give_a_legible_picture_and_working_suggestions() {
 
 #[test]
 fn the_crash_can_be_dragged() {
-    let board = (BOARD.draw)(&results("v=1&s=blocked"), 1_216.0.into(), false);
+    let board = (BOARD.draw)(&results("v=2&s=blocked"), 1_216.0.into(), false);
     let (area, grip) = board.targets.iter().find_map(|(area, it)| Some((area, it.grip.as_ref()?))).unwrap();
     let crash_ms = preset::find("blocked").unwrap().scenario().commit().crash_ns.unwrap() / 1_000_000;
     let middle = (area[0], area[1] + area[3] / 2.0);
@@ -64,7 +64,7 @@ fn the_crash_can_be_dragged() {
 
 #[test]
 fn a_late_request_is_not_mistaken_for_a_closed_account() {
-    let scenario = parse("v=1&s=two-phase&lose=late-request").scenario;
+    let scenario = parse("v=2&s=two-phase&lose=late-request").scenario;
     let headline = super::payment::Payment::all(&scenario)[0].headline();
     assert_eq!(headline.title, "A request was late, so neither account changed.");
 }
@@ -76,7 +76,7 @@ fn suggestions_show_what_their_labels_promise() {
         ("write-skew", "Show a dirty read", "money that never existed"),
         ("dirty-read&isolation=serializable", "Show a lost update", "the balance is only 600"),
     ] {
-        let before = results(&format!("v=1&s={example}"));
+        let before = results(&format!("v=2&s={example}"));
         let choice = (VIEW.suggestions)(&before).into_iter().find(|choice| choice.label == label).unwrap();
         let after = before.run.scenario().with_edits(&choice.edits).unwrap();
         let title = (VIEW.headline)(&Results::for_views(Shared::new(Run::new(after)), [&VIEW])).title;

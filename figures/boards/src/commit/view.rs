@@ -26,7 +26,7 @@ pub static ENTRY: Entry = Entry {
     pane: Pane::Commit,
     title: "Transactions",
     group: Group::Replication,
-    example: "v=1&s=payment",
+    example: "v=2&s=payment",
     about: "A payment that stops halfway",
     has_player: true,
     check,

@@ -8,7 +8,7 @@ use crate::{
 use quorate_model::{results::Run, scenario::parse};
 
 fn results(settings: &str) -> Results {
-    let parsed = parse(&format!("v=1&s=many-groups&groups=40&{settings}"));
+    let parsed = parse(&format!("v=2&s=many-groups&groups=40&{settings}"));
     assert_eq!(parsed.problems, [], "{settings}");
     Results::for_views(Shared::new(Run::new(parsed.scenario)), [&VIEW])
 }

@@ -18,7 +18,7 @@ pub static ENTRY: Entry = Entry {
     pane: Pane::Groups,
     title: "Many groups",
     group: Group::Replication,
-    example: "v=1&s=many-groups",
+    example: "v=2&s=many-groups",
     about: "A Raft group for every range",
     has_player: true,
     check,

@@ -8,7 +8,6 @@ use super::{
 use crate::view::{BarItem, Choice};
 use quorate_model::{
     load::Cause,
-    protocol::Behaviour,
     scenario::{Cure, Edit, KeyLayout, Load, Scenario, ScriptLine, Verb, key},
     util::{Named, NodeId, SECOND_NS, limit},
 };
@@ -95,10 +94,7 @@ pub(super) fn of_node(name: &str, id: NodeId, at_ns: u64) -> Vec<Choice> {
         line(format!("Make {name} 1 ms slower"), Verb::Slow(id, 1_000_000)),
         Choice::new(
             format!("Pause {name} for 5 s"),
-            [
-                Edit::set(key::MODEL, 5),
-                Edit::AddLine(ScriptLine { at_ns, verb: Verb::Pause(id, Some(5 * SECOND_NS)) }),
-            ],
+            [Edit::AddLine(ScriptLine { at_ns, verb: Verb::Pause(id, Some(5 * SECOND_NS)) })],
         ),
         line(format!("Remove {name}"), Verb::Remove(id)),
     ]
@@ -128,16 +124,14 @@ fn is_slowed(scenario: &Scenario) -> bool {
 }
 
 fn follows_replication(scenario: &Scenario) -> bool {
-    scenario.experiment().behaviour() >= Behaviour::V5 && scenario.now().replicas() > 1
+    scenario.now().replicas() > 1
 }
 
 fn is_paused(scenario: &Scenario) -> bool {
-    let experiment = scenario.experiment();
-    experiment.behaviour() >= Behaviour::V5
-        && experiment.script_lines().iter().any(|line| matches!(line.verb, Verb::Pause(..)))
+    scenario.experiment().script_lines().iter().any(|line| matches!(line.verb, Verb::Pause(..)))
 }
 
-/// The kinds of replication. Choosing one also chooses the behaviour in which the load follows it.
+/// The kinds of replication.
 pub fn replication(scenario: &Scenario) -> BarItem {
     const KINDS: [(&str, &str); 4] = [
         ("one leader", "leader"),
@@ -147,10 +141,8 @@ pub fn replication(scenario: &Scenario) -> BarItem {
     ];
     let experiment = scenario.experiment();
     let now = if experiment.traits().has_elections { "raft" } else { experiment.replication().id() };
-    let chosen =
-        KINDS.iter().position(|(_, id)| *id == now).filter(|_| experiment.behaviour() >= Behaviour::V5);
-    let choices =
-        KINDS.map(|(label, id)| Choice::new(label, [Edit::set(key::REPL, id), Edit::set(key::MODEL, 5)]));
+    let chosen = KINDS.iter().position(|(_, id)| *id == now);
+    let choices = KINDS.map(|(label, id)| Choice::new(label, [Edit::set(key::REPL, id)]));
     BarItem::List { label: "Replication".into(), chosen: chosen.unwrap_or(0), choices: choices.into() }
 }
 

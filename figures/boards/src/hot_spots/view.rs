@@ -25,7 +25,7 @@ pub static ENTRY: Entry = Entry {
     pane: Pane::Load,
     title: "Hot spots",
     group: Group::Partitioning,
-    example: "v=1&s=hot-spots",
+    example: "v=2&s=hot-spots",
     about: "Why one node burns, and what cools it",
     has_player: true,
     check,
@@ -80,7 +80,7 @@ pub static BOARD: BoardView = BoardView {
     hint: "Dots are requests, and the arc around a node is its load. Press a node to change something.",
 };
 
-const MODEL: &str = "Requests arrive at random, and each node has one queue. The numbers are averages from queueing theory: up to 90% load, p99 is within 5% of a simulation of every request, or 10% if several requests of fixed length run at once. Around 100% it is only a rough guide. With coalescing, about a fifth more reads get through than shown. A queue that drops what timed out answers every request that it starts. Partitions are equal, and dealt to the nodes in turn. A read, a write and a replicated write cost the same. Since behaviour 5, the replication decides which replicas take requests, and a paused node serves nothing. A repair reads all of a node’s data, and we assume 0.1 s more for each range of tokens. Ten web servers have a cache each. Cures take effect at once. Left out: the network, elections, and the queue of a node that crashes. A node that was declared dead stays out, even if it has the last copy.";
+const MODEL: &str = "Requests arrive at random, and each node has one queue. The numbers are averages from queueing theory: up to 90% load, p99 is within 5% of a simulation of every request, or 10% if several requests of fixed length run at once. Around 100% it is only a rough guide. With coalescing, about a fifth more reads get through than shown. A queue that drops what timed out answers every request that it starts. Partitions are equal, and dealt to the nodes in turn. A read, a write and a replicated write cost the same. The replication decides which replicas take requests, and a paused node serves nothing. A repair reads all of a node’s data, and we assume 0.1 s more for each range of tokens. Ten web servers have a cache each. Cures take effect at once. Left out: the network, elections, and the queue of a node that crashes. A node that was declared dead stays out, even if it has the last copy.";
 
 fn check(run: &Run) -> Result<(), Obstacle> {
     if run.scenario().plot_pane() == Some(ENTRY.pane) {

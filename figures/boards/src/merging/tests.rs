@@ -8,7 +8,7 @@ use crate::{
 use quorate_model::{results::Run, scenario::parse};
 
 fn board(address: &str, format: Format) -> Board {
-    let parsed = parse(&format!("v=1&s={address}"));
+    let parsed = parse(&format!("v=2&s={address}"));
     assert_eq!(parsed.problems, [], "{address}");
     (BOARD.draw)(&Results::for_views(Shared::new(Run::new(parsed.scenario)), [&VIEW]), format, false)
 }

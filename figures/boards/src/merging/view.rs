@@ -15,7 +15,7 @@ pub static ENTRY: Entry = Entry {
     pane: Pane::Merging,
     title: "Merging",
     group: Group::Replication,
-    example: "v=1&s=offline",
+    example: "v=2&s=offline",
     about: "How CRDTs join two offline copies",
     has_player: true,
     check: |_| Ok(()),

@@ -7,7 +7,7 @@ use quorate_model::{
 };
 
 fn results(settings: &str) -> Results {
-    let parsed = parse(&format!("v=1&s=reshard&{settings}"));
+    let parsed = parse(&format!("v=2&s=reshard&{settings}"));
     assert_eq!(parsed.problems, [], "{settings}");
     Results::for_views(Shared::new(Run::new(parsed.scenario)), [&VIEW])
 }

@@ -19,7 +19,7 @@ pub static ENTRY: Entry = Entry {
     pane: Pane::Moving,
     title: "Moving data",
     group: Group::Partitioning,
-    example: "v=1&s=reshard",
+    example: "v=2&s=reshard",
     about: "Resharding while people write",
     has_player: true,
     check,

@@ -14,7 +14,7 @@ pub static ENTRY: Entry = Entry {
     pane: Pane::Queries,
     title: "Queries",
     group: Group::Partitioning,
-    example: "v=1&s=scatter",
+    example: "v=2&s=scatter",
     about: "Searches, indexes and routing",
     has_player: true,
     check: |_| Ok(()),

@@ -17,7 +17,7 @@ pub static ENTRY: Entry = Entry {
     pane: Pane::Ranges,
     title: "Ranges",
     group: Group::Partitioning,
-    example: "v=1&s=pre-split",
+    example: "v=2&s=pre-split",
     about: "Ranges of keys that split and move",
     has_player: true,
     check,

@@ -17,7 +17,7 @@ use quorate_model::{
 };
 
 fn scenario(settings: &str) -> Scenario {
-    parse(&format!("v=1&s={settings}")).scenario
+    parse(&format!("v=2&s={settings}")).scenario
 }
 
 fn picture(board: &'static BoardView, settings: &str) -> Element {

@@ -92,7 +92,6 @@ impl Ink {
     pub const PLAIN: Ink = Ink { size: 14.0, is_bold: false, paint: Paint::Ink };
     pub const SOFT: Ink = Ink { size: 13.0, paint: Paint::Soft, ..Ink::PLAIN };
     pub const BOLD: Ink = Ink { is_bold: true, ..Ink::PLAIN };
-    pub const BAD: Ink = Ink { paint: Paint::Bad, ..Ink::BOLD };
     pub const TITLE: Ink = Ink { size: 15.0, ..Ink::BOLD };
     /// The style for the name of a chart or a row.
     pub const LABEL: Ink = Ink { size: 13.0, ..Ink::BOLD };

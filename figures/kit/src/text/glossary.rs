@@ -110,7 +110,7 @@ mod tests {
     use super::{Piece, Term, explain};
 
     const GLOSSARY: &str = "---\ntitle: Glossary\n---\n
-## Hash ring\n\nAll values in a circle.\n\nalso: consistent hashing\nforms: ring\nexample: v=1&s=quarter\n
+## Hash ring\n\nAll values in a circle.\n\nalso: consistent hashing\nforms: ring\nexample: v=2&s=quarter\n
 ## Replica\n\nOne node's copy.\n
 ## Replication factor\n\nThe number of replicas.\n\nalso: RF\n
 ## Read repair\n\nA read sends the new value.\n";
@@ -135,7 +135,7 @@ mod tests {
         assert_eq!(terms.len(), 4);
         assert_eq!(terms[0].meaning, "All values in a circle.");
         assert_eq!((&*terms[0].synonyms, &*terms[0].forms), ("consistent hashing", "ring"));
-        assert_eq!(terms[0].example.as_deref(), Some("v=1&s=quarter"));
+        assert_eq!(terms[0].example.as_deref(), Some("v=2&s=quarter"));
         assert_eq!(terms[2].anchor(), "replication-factor");
     }
 

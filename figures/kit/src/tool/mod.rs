@@ -52,7 +52,7 @@ pub trait Tool {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     Copy(String),
-    /// Copies a link that is relative to the page, such as `#what=crash` or `../play/#v=1`.
+    /// Copies a link that is relative to the page, such as `#sample=kafka` or `../play/#v=2`.
     CopyLink(String),
     Download {
         file_name: String,

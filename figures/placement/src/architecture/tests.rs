@@ -3,7 +3,7 @@ use crate::picture::{Node, legible::illegible};
 use quorate_model::scenario::parse;
 
 fn run(settings: &str) -> Run {
-    let parsed = parse(&format!("v=1&s=blank&picture=architecture&{settings}"));
+    let parsed = parse(&format!("v=2&s=blank&picture=architecture&{settings}"));
     assert_eq!(parsed.problems, [], "{settings}");
     Run::new(parsed.scenario)
 }

@@ -46,7 +46,7 @@ pub(super) fn draw(
     let columns = &Columns::new(comparison, (left, width - if is_wide { RESULT } else { 4.0 }));
     let (header, top) = columns.header(run, &comparison.nodes, if is_wide { 22.0 } else { 17.0 });
     let own = 1 + usize::from(comparison.has_second);
-    let has_all = room.height.is_none() && !run.scenario().added().named_keys.is_empty();
+    let has_all = room.height.is_none() && !run.scenario().named_keys.is_empty();
     let bands = |pitch: f64| {
         let layout =
             Layout { run, comparison, columns, width, is_wide, inset, reasons, left, pitch, has_buttons };
@@ -78,7 +78,7 @@ mod tests {
     const NAMED: &str = "quarter&named=Alice_Bob_Carol";
 
     fn drawn(rest: &str, (width, height): (f64, Option<f64>), opened: Option<usize>) -> Element {
-        let run = Run::new(parse(&format!("v=1&s={rest}")).scenario);
+        let run = Run::new(parse(&format!("v=2&s={rest}")).scenario);
         Picture::new(&run).expect("keys").live(&run, Room { width, height }, opened, true)
     }
 

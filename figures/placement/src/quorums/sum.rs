@@ -59,7 +59,7 @@ mod tests {
     #[test]
     fn each_step_gives_a_valid_quorum_and_stops_at_the_limits() {
         assert_eq!(
-            after_each("v=1&s=five&w=5&r=1"),
+            after_each("v=2&s=five&w=5&r=1"),
             [Some([4, 1, 5]), None, None, Some([5, 2, 5]), Some([4, 1, 4]), Some([5, 1, 6])]
         );
     }

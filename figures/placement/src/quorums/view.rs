@@ -21,7 +21,7 @@ pub static ENTRY: Entry = Entry {
     pane: Pane::Quorum,
     title: "Quorums",
     group: Group::Replication,
-    example: "v=1&s=five",
+    example: "v=2&s=five",
     about: "Does every read see the latest acknowledged write?",
     has_player: false,
     check: |run| check_counts(run.scenario()),
@@ -218,7 +218,7 @@ mod tests {
 
     #[test]
     fn the_menu_takes_servers_down_until_requests_fail() {
-        let scenario = parse("v=1&s=five&r=2&w=4&down=n5").scenario;
+        let scenario = parse("v=2&s=five&r=2&w=4&down=n5").scenario;
         let [_, BarItem::List { chosen: 1, choices, .. }] = &failures(&scenario)[..] else {
             panic!("no menu")
         };
@@ -236,7 +236,7 @@ mod tests {
 
     #[test]
     fn a_sloppy_quorum_is_not_promised_fresh_reads() {
-        let title = |rest| headline(&parse(&format!("v=1&s=sloppy{rest}")).scenario).title;
+        let title = |rest| headline(&parse(&format!("v=2&s=sloppy{rest}")).scenario).title;
         assert!(title("").to_string().starts_with("A read can miss"), "{}", title(""));
         assert!(title("&sloppy=off").to_string().starts_with("Every read"));
         assert!(title("&pw=2&pr=2").to_string().starts_with("Every read"));

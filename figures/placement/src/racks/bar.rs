@@ -315,15 +315,15 @@ mod tests {
     fn the_bar_reads_as_a_sentence() {
         for (address, expected) in [
             (
-                "v=1&s=kafka-racks",
+                "v=2&s=kafka-racks",
                 "[Kafka] keeps [3 copies] on [6 brokers] in [3 racks] | [2 in sync (acks=all)]",
             ),
             (
-                "v=1&s=two-dcs",
+                "v=2&s=two-dcs",
                 "[Cassandra] keeps [2 + 1 copies] on [12 nodes] in [6 racks, 2 data centres] | [2 copies (QUORUM)]",
             ),
             (
-                "v=1&s=read-all",
+                "v=2&s=read-all",
                 "[Cassandra] keeps [3 copies] on [9 nodes] in [3 racks] | [ALL for reads, QUORUM for writes]",
             ),
         ] {
@@ -334,7 +334,7 @@ mod tests {
     #[test]
     fn the_menu_of_levels_says_what_still_works() {
         let Some(BarItem::List { choices, .. }) =
-            level_list::list(&Run::new(parse("v=1&s=two-dcs").scenario))
+            level_list::list(&Run::new(parse("v=2&s=two-dcs").scenario))
         else {
             panic!("there is no list");
         };

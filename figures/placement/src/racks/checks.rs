@@ -121,18 +121,18 @@ mod tests {
     fn each_system_has_its_own_checks() {
         for (address, expected) in [
             (
-                "v=1&s=cassandra-racks&nodes=12&vnodes=2&down=r2&show=racks",
+                "v=2&s=cassandra-racks&nodes=12&vnodes=2&down=r2&show=racks",
                 "ONE: all 24 token ranges. QUORUM: all 24 token ranges. ALL: no token range.",
             ),
             (
-                "v=1&s=kafka-racks",
+                "v=2&s=kafka-racks",
                 "Reads, old records: all 24 partitions. Reads, new records: only 12 of 24 partitions. Writes, acks=1: all 24 partitions. Writes, acks=all: only 12 of 24 partitions.",
             ),
             (
-                "v=1&s=redis-cluster&down=n1-n2",
+                "v=2&s=redis-cluster&down=n1-n2",
                 "Requests: no shard. Failover: 1 of 3 masters can vote. Slots: all have a node.",
             ),
-            ("v=1&s=rack-loss", "ONE: all 3 partitions. Raft majority: all 3 partitions. ALL: no partition."),
+            ("v=2&s=rack-loss", "ONE: all 3 partitions. Raft majority: all 3 partitions. ALL: no partition."),
         ] {
             assert_eq!(wording(address), expected, "{address}");
         }

@@ -100,7 +100,7 @@ mod tests {
 
     #[test]
     fn three_racks_make_rack_failures_no_worse_than_node_failures() {
-        let run = Run::new(parse("v=1&nodes=12&racks=3&place=nts&rf=3&show=racks").scenario);
+        let run = Run::new(parse("v=2&nodes=12&racks=3&place=nts&rf=3&show=racks").scenario);
         assert_eq!(
             expected(run.racks().expect("racks")),
             "If each node is down 1% of the time, a token range is writable at QUORUM 99.97% of the time. The same holds if each rack is down 1% of the time."

@@ -109,7 +109,7 @@ mod tests {
 
     #[test]
     fn every_node_has_its_load_as_text() {
-        let (run, svg) = drawn("v=1&nodes=6&racks=3&down=n2&show=racks", 400.0);
+        let (run, svg) = drawn("v=2&nodes=6&racks=3&down=n2&show=racks", 400.0);
         let racks = run.racks().expect("racks");
         for place in 0..6 {
             assert!(svg.contains(&format!(">{}<", crate::racks::load_text::value(racks, place))), "{place}");
@@ -121,12 +121,12 @@ mod tests {
     #[test]
     fn only_nodes_that_lead_have_a_crown() {
         let crowns = |svg: &str| svg.matches(Paint::CrownInk.value(Palette::Light)).count();
-        let (run, svg) = drawn("v=1&s=kafka-racks", 400.0);
+        let (run, svg) = drawn("v=2&s=kafka-racks", 400.0);
         let nodes = 0..run.scenario().now().nodes().len() as u32;
         let leading =
             nodes.filter(|place| crate::racks::terms::leads(run.racks().expect("racks"), *place) > 0).count();
         assert!(leading > 0);
-        assert_eq!([crowns(&svg), crowns(&drawn("v=1&s=cassandra-racks", 400.0).1)], [leading, 0]);
+        assert_eq!([crowns(&svg), crowns(&drawn("v=2&s=cassandra-racks", 400.0).1)], [leading, 0]);
     }
 
     #[test]
@@ -135,7 +135,7 @@ mod tests {
             let (run, _) = drawn(address, 400.0);
             (0..2).map(|place| crate::racks::load_text::value(run.racks().expect("racks"), place)).collect()
         };
-        let ring = "v=1&s=quarter&nodes=2&rf=1&show=racks";
+        let ring = "v=2&s=quarter&nodes=2&rf=1&show=racks";
         assert_eq!(labels(&format!("{ring}&tokens=n1.90deg_n2.180deg")), ["75%", "25%"]);
         assert_eq!(labels(&format!("{ring}&tokens=n1.90deg_n2.180deg&down=n2")), ["75%", "25%, down"]);
         assert_eq!(labels(&format!("{ring}&tokens=n1.90deg_n2.270deg")), ["1", "1"]);
@@ -143,7 +143,7 @@ mod tests {
 
     #[test]
     fn many_nodes_have_few_rows_even_in_a_narrow_chart() {
-        let (_, svg) = drawn("v=1&nodes=100&racks=5&show=racks", 200.0);
+        let (_, svg) = drawn("v=2&nodes=100&racks=5&show=racks", 200.0);
         assert!(svg.contains("80 more nodes between"));
     }
 }

@@ -148,7 +148,7 @@ mod tests {
 
     #[test]
     fn racks_say_how_many_partitions_have_several_copies_in_them() {
-        let (run, svg) = drawn("v=1&nodes=6&racks=2&rf=3&show=racks", 300.0);
+        let (run, svg) = drawn("v=2&nodes=6&racks=2&rf=3&show=racks", 300.0);
         let racks = run.racks().expect("racks");
         for (site, copies) in racks.cluster().sites().into_iter().zip(&racks.loads().by_rack) {
             assert!(svg.contains(&format!(">{}<", text::counted((*copies).into()))), "{site:?}");
@@ -158,9 +158,9 @@ mod tests {
 
     #[test]
     fn many_racks_have_few_rows_and_stopped_racks_are_marked() {
-        let (_, svg) = drawn("v=1&nodes=100&racks=50&down=r2&down0=none&show=racks", 260.0);
+        let (_, svg) = drawn("v=2&nodes=100&racks=50&down=r2&down0=none&show=racks", 260.0);
         assert!(svg.contains("30 more racks between"));
-        let (_, svg) = drawn("v=1&nodes=6&racks=3&down=r2&down0=none&show=racks", 260.0);
+        let (_, svg) = drawn("v=2&nodes=6&racks=3&down=r2&down0=none&show=racks", 260.0);
         assert!(svg.contains(", down<") && svg.contains("line-through"));
     }
 }

@@ -230,7 +230,7 @@ mod tests {
     use super::*;
     use quorate_model::{results::Run, scenario::parse};
 
-    const TWO_DCS: &str = "v=1&s=cassandra-16&nodes=12&racks=3&dcs=2&vnodes=2&place=nts&rf=d1.2_d2.1&down=r2-n2&down0=n2&show=racks";
+    const TWO_DCS: &str = "v=2&s=cassandra-16&nodes=12&racks=3&dcs=2&vnodes=2&place=nts&rf=d1.2_d2.1&down=r2-n2&down0=n2&show=racks";
 
     fn run(address: &str) -> Run {
         Run::new(parse(address).scenario)
@@ -269,7 +269,7 @@ mod tests {
 
     #[test]
     fn the_table_for_screen_readers_starts_with_what_is_worst_off() {
-        let run = run("v=1&s=cassandra-racks&show=racks&place=walk&down=r2&down0=none");
+        let run = run("v=2&s=cassandra-racks&show=racks&place=walk&down=r2&down0=none");
         let racks = run.racks().expect("racks");
         let rows = worst_partitions(racks, 3).rows;
         let worst = (0..racks.len()).map(|at| racks.health(at)).max().expect("partitions");
@@ -290,7 +290,7 @@ mod tests {
 
     #[test]
     fn moved_partitions_list_old_and_new_nodes() {
-        let joined = run("v=1&nodes=5&nodes0=4&scheme=slots&parts=20&rf=1&show=racks");
+        let joined = run("v=2&nodes=5&nodes0=4&scheme=slots&parts=20&rf=1&show=racks");
         let (now, before) = (joined.racks().expect("now"), joined.racks_before().expect("before"));
         let moved = moved_exact(now, before).expect("the same partitions");
         assert_eq!(moved.rows.len(), now.layout().moves_from(before.layout()).len());
@@ -299,7 +299,7 @@ mod tests {
 
     #[test]
     fn partitions_of_different_rings_are_not_compared() {
-        let grown = run("v=1&nodes=5&nodes0=4&show=racks");
+        let grown = run("v=2&nodes=5&nodes0=4&show=racks");
         assert_eq!(moved(grown.racks().expect("now"), grown.racks_before().expect("before")), None);
     }
 }

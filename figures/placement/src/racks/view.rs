@@ -24,7 +24,7 @@ pub static ENTRY: Entry = Entry {
     pane: Pane::Racks,
     title: "Racks",
     group: Group::Partitioning,
-    example: "v=1&s=cassandra-racks&nodes=12&vnodes=2&down=r2&down0=none&show=racks",
+    example: "v=2&s=cassandra-racks&nodes=12&vnodes=2&down=r2&down0=none&show=racks",
     about: "What survives a power cut",
     has_player: false,
     check: |run| {

@@ -228,7 +228,7 @@ mod tests {
         let rings =
             [("quarter", KeyRole::Aside), ("four-each", KeyRole::Subject), ("cassandra-16", KeyRole::Aside)];
         for (example, key) in rings {
-            let run = Run::new(parse(&format!("v=1&s={example}")).scenario);
+            let run = Run::new(parse(&format!("v=2&s={example}")).scenario);
             let layout = Layout::new(
                 &run,
                 Options { key, ..Options::default() },

@@ -400,7 +400,7 @@ mod tests {
 
     #[test]
     fn the_example_about_racks_names_the_nodes_of_the_key() {
-        let run = run("v=1&s=cassandra-racks");
+        let run = run("v=2&s=cassandra-racks");
         let text = headline(&run);
         assert!(text.ends_with(", each in another rack.") && text.contains(" is stored on "), "{text}");
         assert_eq!(second(&run, None), "Nodes in a rack that already has a copy are skipped.");
@@ -408,8 +408,8 @@ mod tests {
 
     #[test]
     fn a_join_has_the_exact_moved_share() {
-        assert_eq!(headline(&run("v=1&s=ring&rf=3")), "Node-D joined and now owns 24.4% of the data.");
-        let run = run("v=1&s=ring&rf=1");
+        assert_eq!(headline(&run("v=2&s=ring&rf=3")), "Node-D joined and now owns 24.4% of the data.");
+        let run = run("v=2&s=ring&rf=1");
         assert_eq!(headline(&run), "Node-D joined and took 24.4% of the data.");
         assert_eq!(
             second(&run, Some(24_163)),
@@ -419,14 +419,14 @@ mod tests {
 
     #[test]
     fn a_join_between_two_nodes_leaves_the_others_alone() {
-        let run = run("v=1&s=quarter&rf=1");
+        let run = run("v=2&s=quarter&rf=1");
         assert_eq!(headline(&run), "D joined and took 25% of the data, all of it from B.");
         assert_eq!(second(&run, Some(250)), "250 of the 1,000 keys moved. A and C still own the same keys.");
     }
 
     #[test]
     fn an_example_about_balance_compares_the_shares() {
-        let run = run("v=1&s=one-each");
+        let run = run("v=2&s=one-each");
         let (title, second) = (headline(&run), second(&run, Some(1)));
         assert!(title.ends_with("of the ring, and Node-A only 0.63%."), "{title}");
         let end = "it is often worse. With 3 copies, nodes store 45.8% to 72.4% of the keys.";
@@ -435,7 +435,7 @@ mod tests {
 
     #[test]
     fn with_a_weak_hash_function_a_share_of_the_ring_is_not_called_data() {
-        let start = run("v=1&s=twelve&hash=fnv1a-32");
+        let start = run("v=2&s=twelve&hash=fnv1a-32");
         let title = headline(&start.next(start.scenario().with_edit(&Edit::RemoveNode(NodeId(1))).unwrap()));
         assert!(title.ends_with("of the ring."), "{title}");
     }
@@ -443,21 +443,21 @@ mod tests {
     #[test]
     fn a_bigger_node_is_not_reported_as_bad_luck() {
         assert_eq!(
-            headline(&run("v=1&s=weights")),
+            headline(&run("v=2&s=weights")),
             "Node-B has twice the capacity, and owns 49.3% of the ring."
         );
     }
 
     #[test]
     fn balanced_tokens_are_judged_by_what_nodes_store() {
-        let run = run("v=1&s=cassandra-balanced");
+        let run = run("v=2&s=cassandra-balanced");
         let (title, second) = (headline(&run), second(&run, None));
         assert!(title.starts_with("With balanced tokens, nodes store "), "{title}");
         assert!(second.starts_with("With random tokens, it is "), "{second}");
-        let unchanged = Run::new(parse("v=1&s=cassandra-balanced&alloc0=balanced").scenario);
+        let unchanged = Run::new(parse("v=2&s=cassandra-balanced&alloc0=balanced").scenario);
         assert!(headline(&unchanged).starts_with("Every node stores between "), "{}", headline(&unchanged));
         // Token balancing needs either a single rack or one rack per copy.
-        let refused = Run::new(parse("v=1&s=cassandra-balanced&racks=2").scenario);
+        let refused = Run::new(parse("v=2&s=cassandra-balanced&racks=2").scenario);
         let text = balanced::refused(&refused).expect("the third node is the second in its rack");
         assert!(text.starts_with("Cassandra would not start node3, node4, node5 and node6: "), "{text}");
         assert_eq!(balanced::refused(&run), None);
@@ -465,7 +465,7 @@ mod tests {
 
     #[test]
     fn every_edit_has_its_own_headline() {
-        let start = run("v=1&s=four-each");
+        let start = run("v=2&s=four-each");
         assert_eq!(headline(&start), "A owns 41.7% of the ring, and B only 27.8%.");
         let text = |edit: &Edit| headline(&start.next(start.scenario().with_edit(edit).unwrap()));
         assert_eq!(
@@ -475,7 +475,7 @@ mod tests {
         assert_eq!(text(&Edit::RemoveNode(NodeId(1))), "A left. The others now own its 41.7% of the data.");
         assert_eq!(text(&Edit::set("rf", 2)), "Each key now has 2 copies.");
         assert!(text(&Edit::set("vnodes", 8)).starts_with("From 4 tokens per node to 8, "));
-        let ring = run("v=1&s=twelve");
+        let ring = run("v=2&s=twelve");
         let weighed = headline(&ring.next(ring.scenario().with_edit(&Edit::Weigh(NodeId(2), 200)).unwrap()));
         assert!(weighed.starts_with("Node-B now has twice the capacity, and "), "{weighed}");
     }

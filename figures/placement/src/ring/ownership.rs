@@ -183,7 +183,7 @@ mod tests {
     fn every_key_is_counted_with_a_ring_and_with_hash_mod_n() {
         for scheme in ["ring", "mod"] {
             let run =
-                Run::new(quorate_model::scenario::parse(&format!("v=1&s=quarter&scheme={scheme}")).scenario);
+                Run::new(quorate_model::scenario::parse(&format!("v=2&s=quarter&scheme={scheme}")).scenario);
             let counts = key_counts(&run, Some(&run.generated_keys()), &run.ownership());
             let labels: Vec<_> = run.ownership().iter().map(|owned| value(&run, owned, &counts)).collect();
             let counts = labels.iter().filter_map(|label| label.strip_suffix(" keys")?.parse::<u32>().ok());

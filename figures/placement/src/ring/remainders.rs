@@ -130,7 +130,7 @@ mod tests {
 
     #[test]
     fn a_phone_shows_all_twelve_tiles_of_three_and_four_nodes() {
-        let run = Run::new(parse("v=1&s=quarter&scheme=mod&rf=1").scenario);
+        let run = Run::new(parse("v=2&s=quarter&scheme=mod&rf=1").scenario);
         let picture = format!("{:?}", remainders(&run, 280.0).unwrap());
         assert!(picture.contains("9 of 12 moved"), "{picture}");
     }

@@ -115,7 +115,7 @@ mod tests {
     };
 
     fn run(fields: &str) -> Run {
-        Run::new(parse(&format!("v=1&s=quarter&scheme=mod&rf=1{fields}")).scenario)
+        Run::new(parse(&format!("v=2&s=quarter&scheme=mod&rf=1{fields}")).scenario)
     }
 
     #[test]

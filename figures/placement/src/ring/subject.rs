@@ -13,7 +13,7 @@ pub fn has_own_key(run: &Run) -> bool {
     let scenario = run.scenario();
     !run.followed().walk.is_empty()
         && scenario.other().is_none()
-        && scenario.added().named_keys.is_empty()
+        && scenario.named_keys.is_empty()
         && scenario.pick() != scenario.example().pick()
 }
 
@@ -81,19 +81,19 @@ mod tests {
 
     #[test]
     fn another_key_than_the_examples_is_the_headline() {
-        let results = results("v=1&s=quarter&nodes0=4&rf=2&pick=user-3A2");
+        let results = results("v=2&s=quarter&nodes0=4&rf=2&pick=user-3A2");
         assert_eq!(title(&results), "user:2 is stored on A and D.");
         assert!(rule(&results.run).ends_with("The first two different nodes get a copy."));
     }
 
     #[test]
     fn the_examples_own_key_is_not_the_headline() {
-        assert_eq!(key_role(&results("v=1&s=ring&nodes0=4")), KeyRole::Aside);
+        assert_eq!(key_role(&results("v=2&s=ring&nodes0=4")), KeyRole::Aside);
     }
 
     #[test]
     fn a_join_is_the_headline_until_the_reader_types_a_key() {
-        let results = results("v=1&s=quarter&rf=1&pick=user-3A2");
+        let results = results("v=2&s=quarter&rf=1&pick=user-3A2");
         assert!(title(&results).starts_with("D joined"));
         assert_eq!(title(&results.with(Some(Shared::new(TypedKey)))), "user:2 is stored on A.");
     }

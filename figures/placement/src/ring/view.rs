@@ -22,7 +22,7 @@ pub static ENTRY: Entry = Entry {
     pane: Pane::Ring,
     title: "Ring",
     group: Group::Partitioning,
-    example: "v=1&s=quarter",
+    example: "v=2&s=quarter",
     about: "Who owns which keys",
     has_player: false,
     check: |run| match run.scenario().now().scheme() {

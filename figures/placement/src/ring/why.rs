@@ -221,7 +221,7 @@ mod tests {
 
     #[test]
     fn the_explanation_of_a_key_matches_the_picture() {
-        let run = Run::new(parse("v=1&s=ring").scenario);
+        let run = Run::new(parse("v=2&s=ring").scenario);
         assert_eq!(
             why_text(&run),
             "user:bob hashes to 05fe36cb…, which is at 8.43° on the ring. The next token clockwise belongs to Node-D, so Node-D \

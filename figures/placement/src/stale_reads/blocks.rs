@@ -174,7 +174,7 @@ mod tests {
     use quorate_model::scenario::parse;
 
     fn trials(rest: &str) -> TrialResults {
-        let question = StalenessQuestion::new(&parse(&format!("v=1&s={rest}")).scenario).unwrap();
+        let question = StalenessQuestion::new(&parse(&format!("v=2&s={rest}")).scenario).unwrap();
         let mut sampling = question.sampling();
         sampling.advance(5_000);
         TrialResults { question, findings: sampling.finish() }

@@ -74,7 +74,7 @@ mod tests {
     use quorate_model::scenario::parse;
 
     fn of(rest: &str) -> Result<StalenessQuestion, String> {
-        let parsed = parse(&format!("v=1&show=stale&nodes=3&rf=3&w=1&r=1{rest}"));
+        let parsed = parse(&format!("v=2&show=stale&nodes=3&rf=3&w=1&r=1{rest}"));
         assert!(parsed.problems.is_empty(), "{rest}: {:?}", parsed.problems);
         StalenessQuestion::new(&parsed.scenario)
     }
@@ -92,7 +92,7 @@ mod tests {
     #[test]
     fn trials_are_capped_at_the_limit() {
         assert_eq!(of("&trials=10000000").unwrap().settings().trials(), limit::STALENESS_TRIALS);
-        let many = parse("v=1&show=stale&nodes=100&rf=100&w=1&r=1&trials=10000000").scenario;
+        let many = parse("v=2&show=stale&nodes=100&rf=100&w=1&r=1&trials=10000000").scenario;
         assert_eq!(StalenessQuestion::new(&many).unwrap().settings().trials(), 200_000);
     }
 

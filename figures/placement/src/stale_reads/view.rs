@@ -18,7 +18,7 @@ pub static ENTRY: Entry = Entry {
     pane: Pane::Stale,
     title: "Stale reads",
     group: Group::Replication,
-    example: "v=1&s=pbs-disk",
+    example: "v=2&s=pbs-disk",
     about: "How soon everyone sees a write",
     has_player: false,
     check,
@@ -149,7 +149,7 @@ mod tests {
     #[test]
     fn a_sloppy_quorum_is_not_promised_fresh_reads() {
         let title = |rest| {
-            let run = Run::new(parse(&format!("v=1&s=sloppy&show=stale&trials=1000{rest}")).scenario);
+            let run = Run::new(parse(&format!("v=2&s=sloppy&show=stale&trials=1000{rest}")).scenario);
             (VIEW.headline)(&with_trials(Results::for_views(Shared::new(run), [&VIEW]))).title
         };
         assert!(title("").to_string().starts_with("A read can miss"), "{}", title(""));

@@ -145,10 +145,6 @@ fn words(story: &Story) -> Words {
         Point::SavedAnyway { write, read } => requests::saved_anyway(names, write, read),
         Point::Fine(op) => requests::fine(names, op),
         Point::Held(rule, _) => (verdict(story, rule), held::grounds(names, rule)),
-        Point::Overturned(rule, _) => (
-            format!("The corrected simulation {} here.", finding::harm(rule)),
-            "This link keeps the run of an older one, which doesn’t show that.".into(),
-        ),
         _ => (format!("{}.", finding::words(names, None)), String::new()),
     }
 }

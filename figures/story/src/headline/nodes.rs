@@ -226,8 +226,7 @@ fn lease_end_ns(trace: &Trace, leader: &Span<LeaderSpan>, until_ns: u64) -> Opti
 /// Says that nothing was lost, and also what could have been, so that the setup doesn't sound safer than it is.
 fn nothing_lost(story: &Story) -> String {
     let trace = story.trace();
-    let is_in_doubt =
-        story.facts.iter().any(|it| matches!(it.point, Point::Stranded(_) | Point::Overturned(..)));
+    let is_in_doubt = story.facts.iter().any(|it| matches!(it.point, Point::Stranded(_)));
     if !story.passes(Guarantee::AcknowledgedKept) || is_in_doubt {
         return String::new();
     }

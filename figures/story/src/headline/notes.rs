@@ -8,7 +8,6 @@ use quorate_kit::{
     view::Weight,
 };
 use quorate_model::{
-    consistency::Untested,
     protocol::leaderless::{Ask, Stamp},
     quorum::Level,
     real_systems::Omission,
@@ -29,15 +28,11 @@ fn note(words: Option<String>, weight: Weight) -> Option<Note> {
 /// With several setups, their table counts the failed requests.
 pub(super) fn all(story: &Story, is_alone: bool) -> Vec<Note> {
     let is_good_news = matches!(story.fact.point, Point::Fine(_) | Point::Held(..) | Point::Repaired { .. });
-    let overturned =
-        story.facts.iter().find(|it| matches!(it.point, Point::Overturned(..)) && **it != story.fact);
     // A write that stays on one node for this long is more important than the fault that the run got through.
     let is_exposed =
         at_risk(story).is_some_and(|(ns, _)| ns >= SECOND_NS) && matches!(story.fact.point, Point::Fine(_));
     let notes = [
         note(trouble(story), Weight::Crucial),
-        note(danger(story), Weight::Crucial),
-        note(overturned.map(|fact| title(story, *fact)), Weight::Crucial),
         note(
             is_alone.then(|| failures(story)).flatten(),
             if is_good_news { Weight::Crucial } else { Weight::Plain },
@@ -51,10 +46,6 @@ pub(super) fn all(story: &Story, is_alone: bool) -> Vec<Note> {
     notes.into_iter().flatten().chain(caveats.into_iter().map(Caveat::note)).chain(omissions).collect()
 }
 
-fn danger(story: &Story) -> Option<String> {
-    Untested::gap_in_model(story.trace()).and_then(Untested::danger).map(String::from)
-}
-
 /// Something that we leave out is crucial if it could overturn the headline, or an expectation.
 fn left_out(story: &Story, omission: Omission) -> Note {
     let subject = match (story.fact.point, story.fact.kind) {
@@ -64,9 +55,7 @@ fn left_out(story: &Story, omission: Omission) -> Note {
     };
     let weight = match () {
         () if omission.can_overturn_subject(&subject) => Weight::Crucial,
-        () if story.scenario.expected().iter().any(|expected| omission.can_overturn(expected)) => {
-            Weight::Crucial
-        }
+        () if omission.can_overturn_a_check_of(&story.scenario) => Weight::Crucial,
         () => Weight::Aside,
     };
     (omission.to_string().into(), weight)
@@ -245,11 +234,10 @@ pub(super) fn of_others(stories: &Stories) -> Vec<Note> {
         (limits, caveats) = (main.played().left_out().to_vec(), local_level(main, false));
     }
     for setup in stories.setups.iter().filter(|it| are_all_fine || !std::ptr::eq(&raw const it.story, main)) {
-        let own = [danger(&setup.story), are_all_fine.then(|| trouble(&setup.story)).flatten()];
         for limit in untold(setup.story.played().left_out().to_vec(), &mut limits) {
             notes.push(left_out(&setup.story, limit));
         }
-        for note in own.into_iter().flatten() {
+        if are_all_fine && let Some(note) = trouble(&setup.story) {
             notes.push((format!("“{}”: {note}", setup.title).into(), Weight::Crucial));
         }
         for caveat in untold(local_level(&setup.story, are_all_fine), &mut caveats) {

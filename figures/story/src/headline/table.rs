@@ -46,9 +46,7 @@ pub(super) fn table(stories: &Stories) -> SetupTable {
 
 /// A setup's own trouble, or else its verdict on the guarantee that the headline is about. The flag is true for trouble.
 fn outcome(story: &Story, main: &Story) -> (String, bool) {
-    let is_trouble = |fact: &&quorate_story::Fact| {
-        fact.is_harm() || matches!(fact.point, Point::NoLeader(_) | Point::Overturned(..))
-    };
+    let is_trouble = |fact: &&quorate_story::Fact| fact.is_harm() || matches!(fact.point, Point::NoLeader(_));
     let rule = match (main.fact.point, main.fact.kind) {
         (Point::Held(rule, _), _) | (_, Some(FactKind::Broken(rule))) => Some(rule),
         (_, Some(FactKind::Lost | FactKind::Stranded)) => Some(Guarantee::AcknowledgedKept),

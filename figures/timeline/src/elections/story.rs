@@ -101,7 +101,6 @@ impl Story {
         let heartbeat_ns = self.scenario.raft_heartbeat_ns();
         let edits = [
             Edit::set(key::REPL, "leader"),
-            Edit::set(key::MODEL, 2),
             Edit::set(key::ACK, "semi.1"),
             Edit::set(key::FIRST, self.node(first)),
             Edit::set(key::BEAT, format!("{heartbeat_ns}ns")),

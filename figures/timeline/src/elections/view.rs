@@ -16,7 +16,7 @@ pub static ENTRY: Entry = Entry {
     pane: Pane::Raft,
     title: "Elections",
     group: Group::Replication,
-    example: "v=1&s=raft",
+    example: "v=2&s=raft",
     about: "How a majority picks a leader, with Raft, Paxos or Zab",
     has_player: true,
     check,

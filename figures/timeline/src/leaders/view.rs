@@ -16,7 +16,7 @@ pub static ENTRY: Entry = Entry {
     pane: Pane::Leaders,
     title: "Several leaders",
     group: Group::Replication,
-    example: "v=1&s=two-leaders",
+    example: "v=2&s=two-leaders",
     about: "Two people edit the same thing. Who wins?",
     has_player: true,
     check,

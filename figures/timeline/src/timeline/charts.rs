@@ -192,13 +192,13 @@ mod tests {
 
     #[test]
     fn a_latency_curve_says_if_it_leaves_out_writes() {
-        let curves = latency_curves(&playback("v=1&model=3&s=slowest-of-three&timeout=15ms"), true);
+        let curves = latency_curves(&playback("v=2&s=slowest-of-three&timeout=15ms"), true);
         assert!(curves.iter().any(|curve| curve.name == "Synchronous (without 132 that got no “ok”)"));
     }
 
     #[test]
     fn only_the_replicas_of_a_partition_can_lag_in_it() {
-        let playback = playback("v=1&model=3&s=consistent-prefix");
+        let playback = playback("v=2&s=consistent-prefix");
         let trace = playback.trace(0).expect("a mode");
         let names: Vec<String> =
             Lag::of_followers(trace).iter().map(|lag| text::actor(trace, lag.follower())).collect();
@@ -207,14 +207,13 @@ mod tests {
 
     #[test]
     fn the_lag_chart_names_its_mode() {
-        let chart =
-            lag_chart(&playback("v=1&model=3&s=sync-async"), u64::MAX, 400.0).expect("a follower lags");
+        let chart = lag_chart(&playback("v=2&s=sync-async"), u64::MAX, 400.0).expect("a follower lags");
         assert_eq!(chart.title, "Replication lag with “Asynchronous”");
     }
 
     #[test]
     fn the_lag_chart_shades_the_time_in_which_a_follower_was_cut_off() {
-        let playback = playback("v=1&s=lag-alert");
+        let playback = playback("v=2&s=lag-alert");
         let trace = playback.trace(0).expect("a mode");
         let seconds = |name: &str, until_s: u64| -> Vec<(u64, u64)> {
             let lags = Lag::of_followers(trace);

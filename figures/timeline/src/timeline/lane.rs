@@ -1,7 +1,7 @@
 use super::{Protocol, timing::Held};
 use crate::{challenge::Budget, story::evidence::Evidence};
 use quorate_model::{
-    consistency::{Guarantee, Untested, Verdict},
+    consistency::Verdict,
     metrics::Spans,
     protocol::leader_follower::Waits,
     scenario::{Alternative, ScriptLine},
@@ -22,7 +22,7 @@ pub struct Lane<'a> {
     /// The lines of the script, with nodes in place of roles. Without them, events get plain labels.
     pub script: Cow<'a, [ScriptLine]>,
     pub protocol: &'a dyn Protocol,
-    /// May be empty. They know more than the trace if the run has an older behaviour.
+    /// May be empty.
     pub verdicts: &'a [Verdict],
     /// How this lane differs, if it is the second run of a "What if".
     pub alternative: Option<&'a Alternative>,
@@ -53,12 +53,6 @@ impl<'a> Lane<'a> {
 
     pub const fn evidence(&self) -> Evidence<'a> {
         Evidence { trace: self.trace, spans: self.spans }
-    }
-
-    /// True if the real system could break this guarantee, whatever the trace shows.
-    pub fn doubts(&self, rule: Guarantee) -> bool {
-        let is_overturned = |it: &Verdict| (it.rule, it.untested) == (rule, Some(Untested::OlderBehaviour));
-        Untested::gap_in_model(self.trace).is_some() || self.verdicts.iter().any(is_overturned)
     }
 }
 

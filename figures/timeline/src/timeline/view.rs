@@ -21,7 +21,7 @@ pub static ENTRY: Entry = Entry {
     pane: Pane::Time,
     title: "Timeline",
     group: Group::Replication,
-    example: "v=1&s=crash-modes",
+    example: "v=2&s=crash-modes",
     about: "Who told whom what, and when",
     has_player: true,
     check,
@@ -119,7 +119,7 @@ fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
         ControlGroup::new("Network and disks", &[key::LINK, key::DISK, key::APPLY]),
         ControlGroup::new("Cluster", &[key::DCS, key::RACKS])
             .and((has_in_sync && has_leader).then_some("isr")),
-        ControlGroup::new("Run", &[key::UNTIL, key::MODES, key::MODEL, key::SEED]),
+        ControlGroup::new("Run", &[key::UNTIL, key::MODES, key::SEED]),
     ];
     scenario.modes().iter().enumerate().flat_map(of_mode).chain(shared).collect()
 }

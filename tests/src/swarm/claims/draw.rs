@@ -20,10 +20,7 @@ fn first_view(scenario: &Scenario) -> Option<&'static View> {
 }
 
 static EXAMPLES: LazyLock<Vec<Scenario>> = LazyLock::new(|| {
-    preset::all()
-        .map(|preset| preset.scenario().opened())
-        .filter(|scenario| first_view(scenario).is_some())
-        .collect()
+    preset::all().map(preset::Example::scenario).filter(|scenario| first_view(scenario).is_some()).collect()
 });
 
 /// # Panics

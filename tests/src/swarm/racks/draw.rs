@@ -54,7 +54,7 @@ fn nodes(dice: &mut Dice) -> (String, [u32; 3]) {
     };
     let names: Vec<String> = named.flat_map(name).collect();
     let names = if names.is_empty() { "none".into() } else { names.join("_") };
-    (format!("v=1&s=blank&nodes={nodes}&racks={racks}&dcs={dcs}&names={names}"), counts)
+    (format!("v=2&s=blank&nodes={nodes}&racks={racks}&dcs={dcs}&names={names}"), counts)
 }
 
 /// The number of nodes in a seed's [`address`].

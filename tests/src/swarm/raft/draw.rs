@@ -162,7 +162,7 @@ impl Generator {
             .map(|id| format!("n{id}.{}", self.dice.one_of(&[0, 137, 50_000, -50_000])))
             .collect();
         format!(
-            "v=1&repl={repl}&nodes={}&seed={seed}&clients=4&first={first}&{options}&disk=all.{disk_us}us_n{slow_node}.{slow_disk_us}us&drift={}&learners={}&witnesses={}",
+            "v=2&repl={repl}&nodes={}&seed={seed}&clients=4&first={first}&{options}&disk=all.{disk_us}us_n{slow_node}.{slow_disk_us}us&drift={}&learners={}&witnesses={}",
             self.nodes,
             drifts.join("_"),
             names(learners, "_"),

@@ -48,7 +48,7 @@ fn meaning(rule: Rule) -> Element {
         .with_text("The ")
         .child(link(format!("../glossary/{}", glossary_entry(rule)), "glossary"))
         .with_text(" explains the terms. ")
-        .child(link("../break/".into(), "Break a guarantee"))
+        .child(link("../systems/".into(), "What can go wrong?"))
         .with_text(" shows how failures break replication.");
     Element::new("div").child(Element::new("p").with_text(rule.meaning())).child(links)
 }

@@ -72,6 +72,6 @@ fn format((name, about, lines): (&str, &str, [&str; 2])) -> Element {
 fn search_link() -> Element {
     tag("p", "hint")
         .with_text("No history at hand? ")
-        .child(Element::new("a").with("href", "../break/").with_text("Break a guarantee"))
-        .with_text(" searches a simulated cluster for one.")
+        .child(Element::new("a").with("href", "../systems/").with_text("See what can go wrong"))
+        .with_text(" in a simulated cluster.")
 }

@@ -3,7 +3,7 @@
 use super::setup::Setup;
 use crate::{
     picture::Element,
-    systems::tags::field,
+    setting_field::field,
     text::{
         several,
         system_settings::{Row, rows},

@@ -2,13 +2,13 @@
 
 use super::setup::Setup;
 use crate::{
+    own_server,
     picture::Element,
-    systems::{self, Trial},
     text::{in_words_of, several},
     tool::tags::tag,
 };
 use quorate_ask_figure::Survey;
-use quorate_model::real_systems::{Incident, SystemConfig};
+use quorate_model::real_systems::{Incident, SYSTEMS, SystemConfig};
 
 const TRIED: [&str; 4] = [
     "One client writes, deletes or reads a key, and another looks on. Around that, nodes crash, lose power or freeze, the network splits, or a clock is wrong.",
@@ -20,11 +20,8 @@ const TRIED: [&str; 4] = [
 pub(super) fn basis(survey: &Survey) -> Element {
     let columns = survey.columns();
     let runs: u32 = columns.iter().filter_map(|column| column.study()).map(|study| study.runs()).sum();
-    let deeper = Element::new("a").with("href", "../break/").with_text("Search deeper");
     let more = Element::new("p")
         .with_text(format!("This page has simulated {}. ", several(runs, "run", "runs")))
-        .child(deeper)
-        .with_text(" tries every timing of a few failures, on a textbook cluster. ")
         .child(Element::new("a").with("href", "../asking/").with_text("Learn how"))
         .with_text(" to check a configuration in CI.");
     let tried = Element::new("details")
@@ -48,19 +45,28 @@ fn incidents_of(chosen: &SystemConfig) -> Option<Element> {
         Element::new("li").child(Element::new("a").with("href", href).with_text(title))
     };
     let incident = |incident: &Incident| {
-        link(systems::link(system, incident), in_words_of(system.words, incident.title))
+        link(format!("../play/#{}", incident.address(system)), in_words_of(system.words, incident.title))
     };
-    let own = system.example().is_none().then(|| {
-        let address = Trial { chosen: chosen.clone(), ..Trial::read(&format!("sys={}", system.id)) }
-            .corrected()
-            .address();
-        link(format!("#{address}"), "Play a failure of your choice, or forecast a year".into())
+    // A general incident runs with the reader's settings.
+    let general = system.incidents().skip(system.manual().incidents.len()).map(|incident| {
+        link(format!("../play/#{}", incident.address_with(chosen)), in_words_of(system.words, incident.title))
     });
-    let check =
-        system.has_status_check().then(|| link("#check=postgresql".into(), "Check your own server".into()));
+    let general: Vec<Element> = general.collect();
+    let own = (!general.is_empty()).then(|| {
+        let summary = Element::new("summary").with_text("Play a failure with these settings");
+        Element::new("details").child(summary).child(Element::new("ul").children(general))
+    });
+    let review = (SYSTEMS.contains(&system) && !system.has_pipeline()).then(|| {
+        let [name, settings] = chosen.address();
+        link(format!("../report/#sys={name}&set={settings}"), "Forecast a year in a design review".into())
+    });
+    let check = system
+        .has_status_check()
+        .then(|| link(format!("#{}", own_server::ADDRESS), "Check your own server".into()));
     let items: Vec<Element> =
-        system.manual().incidents.iter().map(incident).chain(own).chain(check).collect();
+        system.manual().incidents.iter().map(incident).chain(review).chain(check).collect();
     let heading = Element::new("h2").with_text(format!("Known from {}", system.name));
-    (!items.is_empty())
-        .then(|| Element::new("section").child(heading).child(Element::new("ul").children(items)))
+    (!items.is_empty()).then(|| {
+        Element::new("section").child(heading).child(Element::new("ul").children(items)).children(own)
+    })
 }

@@ -1,4 +1,4 @@
-//! The page "What can go wrong?". Links to an incident of a real system open [that page](crate::systems) in its place.
+//! The page "What can go wrong?". With `check=postgresql`, it checks the reader's own server instead.
 
 mod bar;
 mod basis;

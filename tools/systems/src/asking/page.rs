@@ -6,21 +6,25 @@ use super::{
     setup::{FIRST, Setup, first_error, text_of},
 };
 use crate::{
+    own_server,
     picture::Element,
-    systems,
     text::capital,
     tool::{Command, Tool, tags::tag},
 };
 use quorate_ask_figure::{Surface, Survey, elements};
 use quorate_kit::notation::{Question, never_line};
 use quorate_model::{
+    migrate,
     scenario::{Edit, Scenario, key, parse},
     util::Named,
 };
 
 pub enum Page {
     Asking(Box<Asking>),
-    Incident(Box<systems::Page>),
+    /// The check of a PostgreSQL server, with the output that the reader has pasted.
+    OwnServer(String),
+    /// An address that belongs to another page. It has the link from the site's root.
+    Moved(String),
 }
 
 impl Default for Page {
@@ -32,13 +36,12 @@ impl Default for Page {
 impl Page {
     pub fn new(address: &str) -> Page {
         let address = address.trim_start_matches(['#', '?']);
-        let asks = address
-            .split('&')
-            .any(|field| matches!(field.split_once('='), Some((key::SYMPTOM | key::NEVER, _))));
-        if address.is_empty() || asks {
-            Page::Asking(Asking::at(address).into())
-        } else {
-            Page::Incident(systems::Page::new(address).into())
+        if address.split('&').any(|field| field == own_server::ADDRESS) {
+            return Page::OwnServer(String::new());
+        }
+        match migrate::moved_link(address) {
+            Some(link) => Page::Moved(link),
+            None => Page::Asking(Asking::at(address).into()),
         }
     }
 }
@@ -54,28 +57,36 @@ impl Tool for Page {
     fn address(&self) -> String {
         match self {
             Page::Asking(page) => page.address(),
-            Page::Incident(page) => page.address(),
+            Page::OwnServer(_) => own_server::ADDRESS.into(),
+            Page::Moved(_) => String::new(),
         }
     }
 
     fn use_control(&mut self, name: &str, value: &str) -> Option<Command> {
         match self {
-            Page::Asking(page) => page.use_control(name, value),
-            Page::Incident(page) => page.use_control(name, value),
+            Page::Asking(page) => return page.use_control(name, value),
+            Page::OwnServer(_) if name == "copy-text" => return Some(Command::Copy(value.into())),
+            Page::OwnServer(output) if name == "output" => value.clone_into(output),
+            Page::OwnServer(_) | Page::Moved(_) => {}
         }
+        None
     }
 
     fn work(&mut self) -> bool {
         match self {
             Page::Asking(page) => page.survey.work(),
-            Page::Incident(page) => page.work(),
+            Page::OwnServer(_) | Page::Moved(_) => false,
         }
     }
 
     fn elements(&self) -> Vec<Element> {
         match self {
             Page::Asking(page) => page.elements(),
-            Page::Incident(page) => page.elements(),
+            Page::OwnServer(output) => own_server::screen(output),
+            Page::Moved(link) => {
+                let link = Element::new("a").with("href", format!("../{link}")).with("data-forward", "");
+                vec![tag("p", "wrap").child(link.with_text("This link opens on another page."))]
+            }
         }
     }
 }
@@ -208,14 +219,14 @@ impl Asking {
     /// The warnings about a paste stay, until the reader chooses another system.
     fn show(&mut self, setups: &[Setup], is_new_system: bool) -> Result<(), String> {
         let old = &self.survey.question;
-        let nevers = old.scenario.added().nevers.iter().map(|never| never_line(*never));
+        let nevers = old.scenario.nevers.iter().map(|never| never_line(*never));
         let open = self.survey.chosen().map(|row| format!("symptom: {}", row.symptom.id()));
         let lines: Vec<String> = [text_of(setups)].into_iter().chain(nevers).chain(open).collect();
         let mut question = Question::read(&lines.join("\n")).map_err(first_error)?;
         // The page lists a system's settings whether or not they matter right now.
         question.ignored.retain(|ignored| ignored.line.is_none());
         if !is_new_system {
-            let is_of_paste = |line: &Option<String>| line.is_some() || old.scenario.added().is_read_loosely;
+            let is_of_paste = |line: &Option<String>| line.is_some() || old.scenario.is_read_loosely;
             question.ignored.extend(old.ignored.iter().filter(|ignored| is_of_paste(&ignored.line)).cloned());
         }
         *self = Asking { panel: self.panel, origin: self.origin.take(), ..Asking::of(question) };

@@ -4,7 +4,7 @@ use quorate_ask_figure::{engine::retuned, words::setup_lines};
 use quorate_kit::notation::{Question, Remark};
 use quorate_model::{
     real_systems::{SystemConfig, find},
-    scenario::{Asking, Edit, Scenario},
+    scenario::{Edit, Scenario},
 };
 
 /// The setup of a page without an address.

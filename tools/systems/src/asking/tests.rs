@@ -81,8 +81,11 @@ fn going_back_to_a_paste_brings_back_its_warnings() {
 }
 
 #[test]
-fn a_link_to_an_incident_opens_that_incident() {
-    for address in ["sys=kafka&what=crash", "what=power", "check=postgresql"] {
-        assert!(matches!(Page::new(address), Page::Incident(_)), "{address}");
+fn a_link_to_an_incident_leads_to_the_playground() {
+    for address in ["sys=kafka&what=crash", "what=power"] {
+        assert!(
+            html(&Page::new(address)).contains("href=\"../play/#v=2&amp;s=blank&amp;show=time"),
+            "{address}"
+        );
     }
 }

@@ -1,9 +1,8 @@
 //! Everything that the reader enters, and how it becomes an address and a scenario.
 
-use crate::systems::{
-    Numbers, Trial,
-    numbers::{LINKS, NEVER},
-    trial::field,
+use super::{
+    link::{self, field},
+    numbers::{LINKS, NEVER, Numbers},
 };
 use quorate_forecast::forecast::{Forecast, review::Rates};
 use quorate_model::{
@@ -12,8 +11,8 @@ use quorate_model::{
     util::NodeId,
 };
 
-/// A real system, deployed on servers in one or more sites. Its address extends that of a [`Trial`]:
-/// `…&title=orders&sites=Frankfurt.pg1.s1_Ireland.s2&far=1.2.rtt.24ms.28ms.36ms&disk=1ms`.
+/// A real system, deployed on servers in one or more sites. Its address is
+/// `sys=…&set=…&fail=…&title=orders&sites=Frankfurt.pg1.s1_Ireland.s2&far=1.2.rtt.24ms.28ms.36ms&disk=1ms`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Design {
     pub(super) title: String,
@@ -42,7 +41,8 @@ impl Design {
     pub fn read(address: &str) -> Design {
         let address = address.trim_start_matches(['#', '?']);
         let address = if field(address, "sys").is_some() { address } else { EXAMPLE };
-        let mut design = Design::of_trial(&Trial::read(address));
+        let mut design =
+            Design::in_racks(link::system(address), Numbers::read(|key| field(address, key).map(Into::into)));
         let name = |atom: &str| Text::from_escaped(atom).ok().map(|text| text.as_str().to_owned());
         let site = |item: &str| {
             let mut names = item.split('.').take(MOST_SERVERS + 2).map(name);
@@ -65,16 +65,15 @@ impl Design {
         design
     }
 
-    /// Converts the cluster from the real-systems page to a design. Its racks become sites.
-    pub(super) fn of_trial(trial: &Trial) -> Design {
-        let servers = (1..=required_servers(&trial.chosen).unwrap_or(3)).map(|number| format!("n{number}"));
+    /// The design of an address that names no sites. Its racks become sites.
+    fn in_racks(chosen: SystemConfig, mut numbers: Numbers) -> Design {
+        let servers = (1..=required_servers(&chosen).unwrap_or(3)).map(|number| format!("n{number}"));
         let rack = |number: usize, servers| Site { name: format!("Rack {number}"), servers };
-        let sites = if trial.numbers.rack_count == "1" || !trial.chosen.system().has_leader() {
+        let sites = if numbers.rack_count == "1" || !chosen.system().has_leader() {
             vec![rack(1, servers.collect())]
         } else {
             servers.enumerate().map(|(at, server)| rack(at + 1, vec![server])).collect()
         };
-        let Trial { chosen, mut numbers, .. } = trial.clone();
         // The failure of one of several racks must not become that of the only site.
         if sites.len() == 1 && numbers.rack_count != "1" {
             numbers.racks[0] = NEVER.into();
@@ -160,7 +159,7 @@ impl Design {
             self.links(),
             self.numbers.writes,
         ))?;
-        Ok((scenario.opened(), Rates { node: rate(&self.numbers.servers)?, dc: rate(&self.numbers.racks)? }))
+        Ok((scenario, Rates { node: rate(&self.numbers.servers)?, dc: rate(&self.numbers.racks)? }))
     }
 
     fn names(&self) -> String {
@@ -215,7 +214,7 @@ fn rate([often, long]: &[String; 2]) -> Result<FailureRate, String> {
 }
 
 fn parsed(fields: &str) -> Result<Scenario, String> {
-    let parsed = parse(&format!("v=1&{fields}"));
+    let parsed = parse(&format!("v=2&{fields}"));
     match parsed.problems.first() {
         None => Ok(parsed.scenario),
         Some(problem) => Err(format!("{} {}.", problem.value, problem.message)),

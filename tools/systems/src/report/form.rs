@@ -2,15 +2,13 @@
 
 use super::{
     design::{Design, MOST_SERVERS, required_servers},
+    fields::{HOW_LONG, HOW_OFTEN, list, row, server_failures, text},
+    numbers::LINKS,
     words,
 };
 use crate::{
     picture::Element,
-    systems::{
-        numbers::LINKS,
-        tags::field,
-        year::{HOW_LONG, HOW_OFTEN, list, row, server_failures, text},
-    },
+    setting_field::field,
     text::{
         read_round_trips, round_trips,
         system_settings::{Row, rows},

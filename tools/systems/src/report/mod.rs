@@ -7,7 +7,10 @@
 mod answer;
 mod changes;
 mod design;
+mod fields;
 mod form;
+mod link;
+mod numbers;
 mod page;
 mod pictures;
 mod sheet;
@@ -16,16 +19,3 @@ mod words;
 
 pub use design::Design;
 pub use page::Page;
-
-use crate::{picture::Element, systems::Trial};
-
-/// The link from the real-systems page to a review. It carries over the system, its settings and the reader's numbers. `None` if
-/// the system can't be reviewed.
-pub(crate) fn link(trial: &Trial) -> Option<Element> {
-    let href = format!("../report/#{}", Design::of_trial(trial).address());
-    let link = Element::new("a").with("href", href).with_text("Write a design review");
-    (!trial.chosen.system().has_pipeline()).then(|| Element::new("p").child(link))
-}
-
-#[cfg(test)]
-mod tests;

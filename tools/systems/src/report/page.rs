@@ -2,12 +2,13 @@
 
 use super::{
     design::Design,
-    form, sheet,
+    form,
+    link::{self, field},
+    sheet,
     study::{Step, Study},
 };
 use crate::{
     picture::Element,
-    systems::{Trial, trial::field},
     text::{anchor, counted},
     tool::{
         Command, Tool,
@@ -43,7 +44,7 @@ impl Default for Page {
 
 impl Tool for Page {
     fn go_to(&mut self, address: &str) {
-        self.refusal = Trial::problem(address).filter(|_| address.contains("sys="));
+        self.refusal = link::problem(address).filter(|_| address.contains("sys="));
         self.show(Design::read(address));
     }
 

@@ -3,14 +3,14 @@
 use super::{
     answer::{self, NO_RATES},
     design::Design,
+    numbers::LINKS,
     pictures,
     study::Study,
     words,
+    words::frequency,
 };
 use crate::{
-    forecast::number::frequency,
     picture::Element,
-    systems::numbers::LINKS,
     text::{Sheet, approximate, counted, decimal, duration, lower, round_trips, setting_value, several},
     tool::{
         paper::{self, Cell, Row, columns, note, section},

@@ -1,7 +1,6 @@
-use super::{Design, Page, answer, study::Step};
+use super::{Design, Page, answer, link, study::Step};
 use crate::{
     picture::to_html,
-    systems::Trial,
     text::round_trips,
     tool::{Command, Tool},
 };
@@ -158,32 +157,18 @@ fn mysql_falls_back_even_if_it_waits_for_both_replicas() {
 
 #[test]
 fn a_link_never_becomes_another_design_in_silence() {
-    let pages = |address: &str| {
+    for (address, word) in [("#sys=oracle", "“oracle”"), ("#sys=mysql.3", "“mysql.3”"), ("#sys=kafka&set=acks.most", "most")] {
         let mut page = Page::default();
         page.go_to(address);
-        let systems: String = crate::systems::Page::new(address).elements().iter().map(to_html).collect();
-        [html(&page), systems]
-    };
-    for (address, word) in
-        [("#sys=oracle", "“oracle”"), ("#sys=mysql.3", "“mysql.3”"), ("#sys=kafka&set=acks.most", "most")]
-    {
-        for html in pages(address) {
-            assert!(html.contains("can’t follow this link") && html.contains(word), "{address}");
-        }
+        let html = html(&page);
+        assert!(html.contains("can’t follow this link") && html.contains(word), "{address}");
     }
     for system in quorate_model::real_systems::MULTI_LEADER {
-        assert!(Trial::problem(&format!("sys={}", system.id)).unwrap().contains(system.name));
+        assert!(link::problem(&format!("sys={}", system.id)).unwrap().contains(system.name));
     }
-    let [_, systems] = pages("#sys=zookeeper&set=tick.500ms");
-    let link = systems.split('"').find_map(|word| word.strip_prefix("../play/#v=1&amp;s=blank-raft"));
-    assert!(
-        link.is_some_and(
-            |link| link.contains("sys=zookeeper") && link.ends_with("set=tick.500ms&amp;model=5")
-        )
-    );
-    assert_eq!([Trial::problem(""), Trial::problem(&Design::read("").address())], [None, None]);
+    assert_eq!([link::problem(""), link::problem(&Design::read("").address())], [None, None]);
     for system in SYSTEMS {
-        assert_eq!(Trial::problem(&Trial::read(&format!("sys={}", system.id)).address()), None);
+        assert_eq!(link::problem(&format!("sys={}", system.id)), None);
     }
 }
 
@@ -245,12 +230,11 @@ fn a_link_with_replaced_names_has_none_of_the_readers_words() {
 }
 
 #[test]
-fn the_page_of_real_systems_carries_its_settings_and_numbers_over() {
+fn a_link_without_sites_keeps_its_settings_and_numbers() {
     let numbers =
         "fail=node.12.1h_rack.1.1d&racks=3&writes=77&link=all.rtt.2ms.3ms.9ms_n1.n3.rtt.80ms.90ms.99ms";
-    let trial = Trial::read(&format!("sys=kafka.3-9&set=mir.2&{numbers}"));
-    let design = Design::read(&Design::of_trial(&trial).address());
-    assert_eq!((&design.chosen, &design.numbers), (&trial.chosen, &trial.numbers));
+    let design = Design::read(&format!("sys=kafka.3-9&set=mir.2&{numbers}"));
+    assert!(design.address().starts_with(&format!("sys=kafka.3-9&set=mir.2&{numbers}")));
     let (scenario, rates) = design.scenario().unwrap();
     let far = scenario.experiment().latency(Peer::Node(NodeId(1)), Peer::Node(NodeId(3)));
     assert_eq!(round_trips(far), "80, 90, 99");
@@ -306,10 +290,9 @@ fn a_new_server_does_not_change_which_standbys_are_named() {
     assert!(super::form::edited(&edited, "servers 0", "pg1, s3").unwrap_err().contains("take s1 out"));
 }
 
+
 #[test]
-fn a_loss_of_all_data_is_not_given_as_a_count() {
-    let parsed = parse("v=1&model=3&repl=leader&nodes=3&racks=1&sys=redis.7-4&fail=rack.1.1h");
-    assert_eq!(parsed.problems, []);
-    let forecast = crate::forecast::of(&parsed.scenario, 0).headline;
-    assert!(forecast.title.to_string().starts_with("Expect to lose at least"), "{}", forecast.title);
+fn a_rate_is_said_in_words() {
+    let frequencies = [12.0, 3.999, 2.0, 0.9999, 0.2, 0.0004].map(super::words::frequency);
+    assert_eq!(frequencies, ["12 times a year", "4 times a year", "twice a year", "once a year", "once in 5 years", "once in 2,500 years"]);
 }

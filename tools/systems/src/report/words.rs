@@ -96,7 +96,7 @@ pub(super) fn any_follower(design: &Design) -> String {
 
 /// Formats a number with at most two significant digits, because the trials aren't more precise than that.
 pub(super) fn roughly(number: f64) -> String {
-    approximate(crate::forecast::number::two_digits(number))
+    approximate(two_digits(number))
 }
 
 /// The writes that one failure loses: "about 4 writes". `None` if no trial lost any.
@@ -135,4 +135,26 @@ pub(super) fn lost_per_year(review: &Review) -> String {
 pub(super) fn minutes_per_year(review: &Review) -> String {
     let minutes = review.minutes_per_year().mean;
     format!("{}{}", if review.needs_operator() { "over " } else { "" }, roughly(minutes))
+}
+
+/// Formats a yearly rate: "twice a year", "once in 5 years".
+pub(super) fn frequency(per_year: f64) -> String {
+    let is_whole = |number: f64| (number - libm::round(number)).abs() < 0.05;
+    match per_year {
+        // A number would be meaningless here: none of the assumptions holds for a million years.
+        ..1e-6 => "practically never".into(),
+        ..0.75 => format!("once in {} years", approximate(two_digits(1.0 / per_year))),
+        _ if is_whole(per_year) && per_year < 1.5 => "once a year".into(),
+        _ if is_whole(per_year) && per_year < 2.5 => "twice a year".into(),
+        _ => format!("{} times a year", approximate(per_year)),
+    }
+}
+
+/// Rounds numbers of 100 or more to two significant digits.
+fn two_digits(number: f64) -> f64 {
+    let mut unit = 1.0_f64;
+    while number / unit >= 100.0 {
+        unit *= 10.0;
+    }
+    if unit > 1.0 { libm::round(number / unit) * unit } else { number }
 }

@@ -38,7 +38,7 @@ pub(super) fn use_options(results: &Results, host: Host, link: String) -> Option
         if usual.width > Options::WIDTH { usual.width.max(host.width.into()) } else { host.width.into() };
     let lane = use_context::<Shared<Shown>>().and_then(|shown| shown.setup.get());
     let main = lane.or_else(|| timeline::stories(results).map(|stories| stories.main));
-    let pins = known.zip(main).map(|(known, main)| story::pins(&known, main)).unwrap_or_default();
+    let pins = known.zip(main).map_or_default(|(known, main)| story::pins(&known, main));
     Options { width, theme: host.theme, link, lane, pins, ..usual }
 }
 

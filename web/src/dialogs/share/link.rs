@@ -19,7 +19,7 @@ pub(super) fn link_to(site: &str, scenario: &Scenario) -> String {
 /// Adds the words that the page shows while its program loads. An unchanged example needs none, because its page is already drawn.
 pub(super) fn with_headline(link: &str, scenario: &Scenario, headline: Option<&str>) -> String {
     let example = scenario.preset();
-    let is_drawn = || !example.is_blank() && scenario.address() == example.scenario().opened().address();
+    let is_drawn = || !example.is_blank() && scenario.address() == example.scenario().address();
     // Half a headline could say the opposite.
     let headline = headline.filter(|it| it.chars().count() <= HEADLINE_CHARS && !is_drawn());
     let longer = headline.map(|it| format!("{link}&sent={}", Text::escape(it)));

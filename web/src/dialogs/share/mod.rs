@@ -181,7 +181,7 @@ fn text_error(close: &Callback<()>, on_text: &Callback<()>) -> Html {
     let on_text = on_text.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         if let Some(button) = event.target() {
-            crate::browser::announce(&button, "quorate-show-error", &wasm_bindgen::JsValue::NULL);
+            browser::announce(&button, "quorate-show-error", &wasm_bindgen::JsValue::NULL);
         }
         close.emit(());
         on_text.emit(());

@@ -138,7 +138,7 @@ fn use_siege(challenge: &Rc<Challenge>, design: &Scenario, page: &ChallengeProps
         set_asked.set(is_wanted.then(|| (round, design.clone())));
         set_siege.set(if is_wanted { Siege::Running(None, 0) } else { Siege::NotStarted });
     });
-    (question.map(|_| (*siege).clone()).unwrap_or_default(), on_attack)
+    (question.map_or_default(|_| (*siege).clone()), on_attack)
 }
 
 /// The checks that follow a drag. `None` while their code is loading, and the error if that failed.
@@ -253,8 +253,7 @@ fn Play(PlayProps { challenge, page: page @ ChallengeProps { state, dispatch, pl
         _ if !is_shown && !is_won => challenge
             .allowed(scenario)
             .err()
-            .map(|it| capital(&challenge::foul(challenge, &it)) + ".")
-            .unwrap_or_default(),
+            .map_or_default(|it| capital(&challenge::foul(challenge, &it)) + "."),
         _ => String::new(),
     };
     let rule = |(label, value): (String, String)| html! { <><dt>{ label }</dt><dd>{ value }</dd></> };

@@ -54,7 +54,7 @@ fn list(name: &str, offers: &[Offer], chosen: Option<usize>, onchange: Callback<
     html! {
         <label>
             <span aria-hidden="true"><b>{ words }</b><small>{ setting }</small></span>
-            <Select name="option" label={AttrValue::from(name.to_owned())} chosen={chosen.map(|at| at.to_string()).unwrap_or_default()} {onchange}>
+            <Select name="option" label={AttrValue::from(name.to_owned())} chosen={chosen.map_or_default(|at| at.to_string())} {onchange}>
                 if chosen.is_none() { <option value="">{ UNCHANGED }</option> }
                 { for offers.iter().enumerate().map(option) }
             </Select>

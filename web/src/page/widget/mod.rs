@@ -28,7 +28,7 @@ use asking::Asking;
 use attributes::Attributes;
 use prose::{Composed, LoadingProse, Prose, Shown};
 use quorate_figures::{Shared, catalog};
-use quorate_model::scenario::{Asking as _, Problem};
+use quorate_model::scenario::Problem;
 use std::{cell::RefCell, rc::Rc};
 use web_sys::Element;
 use yew::prelude::*;

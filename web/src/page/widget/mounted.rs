@@ -184,7 +184,7 @@ impl Mounted {
         future_to_promise(async move {
             // Without the full vocabulary, valid settings would look unknown. The widget itself reports that it is missing.
             let parsed = vocabulary::load_for(&address).await.map(|()| vocabulary::loaded().parse(&address));
-            let problems = parsed.map(|parsed| parsed.problems).unwrap_or_default();
+            let problems = parsed.map_or_default(|parsed| parsed.problems);
             Ok(problems
                 .into_iter()
                 .map(|problem| JsValue::from(Mistake::from(problem)))

@@ -70,7 +70,7 @@ impl Composed {
 
 /// The words of the scenario's line `headline`.
 pub(super) fn authors_headline(shown: &Shown) -> Option<&str> {
-    shown.state.scenario().added().headline.as_ref().map(AuthorsHeadline::words)
+    shown.state.scenario().headline.as_ref().map(AuthorsHeadline::words)
 }
 
 fn embedded(Shown { state, results, address }: &Shown) -> Embedded {

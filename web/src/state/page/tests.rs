@@ -6,7 +6,7 @@ use quorate_model::{
 
 #[test]
 fn undo_and_redo_restore_the_same_run() {
-    let start = State::open("v=1&s=ring");
+    let start = State::open("v=2&s=ring");
     let added = start.after(&Action::Edit(Edit::AddNode));
     let back = added.after(&Action::Undo);
     assert_eq!(back.scenario(), start.scenario());
@@ -21,7 +21,7 @@ fn undo_and_redo_restore_the_same_run() {
 
 #[test]
 fn a_drag_is_one_undo_step() {
-    let start = State::open("v=1&s=four-each");
+    let start = State::open("v=2&s=four-each");
     let dragged = [3, 9, 27].iter().fold(start.clone(), |state, vnodes| {
         state.after(&Action::Drag([Edit::set("vnodes", vnodes)].into()))
     });
@@ -30,7 +30,7 @@ fn a_drag_is_one_undo_step() {
     assert_eq!(dropped.after(&Action::Undo).scenario(), start.scenario());
 }
 
-const CRASH: &str = "v=1&nodes=3&repl=leader&show=time&until=56ms&do=2.put.x.1_35.kill.n1";
+const CRASH: &str = "v=2&nodes=3&repl=leader&show=time&until=56ms&do=2.put.x.1_35.kill.n1";
 
 #[test]
 fn seeking_runs_nothing_again_and_cannot_be_undone() {
@@ -45,20 +45,20 @@ fn seeking_runs_nothing_again_and_cannot_be_undone() {
 
 #[test]
 fn undo_leaves_the_view_and_the_theme_alone() {
-    let start = State::open("v=1&s=quarter");
+    let start = State::open("v=2&s=quarter");
     let added = start.after(&Action::Edit(Edit::AddNode));
     let racks = added.after(&Action::Show(Show::RACKS)).after(&Action::Edit(Edit::set("theme", "dark")));
     let back = racks.after(&Action::Undo);
-    assert_eq!(back.scenario().address(), "v=1&s=quarter&show=racks&theme=dark");
+    assert_eq!(back.scenario().address(), "v=2&s=quarter&show=racks&theme=dark");
     assert!(!back.can_undo(), "views and themes are no steps");
     assert_eq!(back.after(&Action::Redo).scenario(), racks.scenario());
 }
 
 #[test]
 fn a_view_without_anything_to_show_opens_its_own_example() {
-    let start = State::open("v=1&s=quarter&theme=dark");
+    let start = State::open("v=2&s=quarter&theme=dark");
     let time = start.after(&Action::Show(Show::TIME));
-    assert_eq!(time.scenario().address(), "v=1&s=crash-modes&model=3&theme=dark");
+    assert_eq!(time.scenario().address(), "v=2&s=crash-modes&theme=dark");
     assert!(time.notice().is_some_and(|notice| notice.contains("Undo brings yours back")));
     assert_eq!(time.after(&Action::Seek(Some(1))).notice(), time.notice());
     let back = time.after(&Action::Undo);
@@ -67,7 +67,7 @@ fn a_view_without_anything_to_show_opens_its_own_example() {
 
 #[test]
 fn a_view_keeps_the_cluster_that_the_reader_made() {
-    let start = State::open("v=1&s=quarter");
+    let start = State::open("v=2&s=quarter");
     let quorums = start.after(&Action::Show(Show::QUORUM));
     assert_eq!(quorums.scenario().preset().id, "five");
     let own = start.after(&Action::Edit(Edit::AddNode)).after(&Action::Show(Show::QUORUM));
@@ -77,7 +77,7 @@ fn a_view_keeps_the_cluster_that_the_reader_made() {
 
 #[test]
 fn reset_returns_to_the_example_in_the_same_view() {
-    let start = State::open("v=1&s=quarter&show=racks");
+    let start = State::open("v=2&s=quarter&show=racks");
     let added = start.after(&Action::Edit(Edit::AddNode));
     assert!(added.is_changed() && !start.is_changed());
     assert_eq!(added.after(&Action::Reset).scenario(), start.scenario());
@@ -91,10 +91,10 @@ fn a_new_rack_comes_with_a_placement_that_uses_it() {
         assert_eq!(racks.after(&Action::Undo).scenario(), start.scenario());
         racks.scenario().now().placement()
     };
-    assert_eq!(add("v=1&s=cassandra-16"), PlacementKind::Nts);
-    assert_eq!(add("v=1&scheme=slots&place=random"), PlacementKind::Spread);
-    assert_eq!(add("v=1&scheme=slots&place=kafka"), PlacementKind::Kafka);
-    let link = State::open("v=1&s=cassandra-16&racks=3");
+    assert_eq!(add("v=2&s=cassandra-16"), PlacementKind::Nts);
+    assert_eq!(add("v=2&scheme=slots&place=random"), PlacementKind::Spread);
+    assert_eq!(add("v=2&scheme=slots&place=kafka"), PlacementKind::Kafka);
+    let link = State::open("v=2&s=cassandra-16&racks=3");
     assert_eq!(link.scenario().now().placement(), PlacementKind::Walk, "links keep their meaning");
     let chosen = link.after(&Action::Edit(Edit::Place(PlacementKind::Random)));
     assert_eq!(chosen.scenario().now().placement(), PlacementKind::Random);
@@ -118,7 +118,7 @@ fn going_to_an_instant_is_no_undo_step() {
 
 #[test]
 fn a_rejected_edit_changes_nothing_and_says_why() {
-    let start = State::open("v=1&s=four-each");
+    let start = State::open("v=2&s=four-each");
     let refused = start.after(&Action::Edit(Edit::set("rf", 0)));
     assert_eq!(refused.scenario(), start.scenario());
     assert!(refused.refusal().is_some_and(|why| why.contains("must be between")));
@@ -127,7 +127,7 @@ fn a_rejected_edit_changes_nothing_and_says_why() {
 
 #[test]
 fn suggested_values_can_be_applied() {
-    let state = State::open("v=1&s=ring&vnodes=99999&hash=md6");
+    let state = State::open("v=2&s=ring&vnodes=99999&hash=md6");
     assert_eq!(state.problems().len(), 2);
     let fixed = state.after(&Action::UseHint(1));
     assert_eq!(fixed.scenario().now().vnodes(), 1024, "{:?}", fixed.problems());
@@ -136,7 +136,7 @@ fn suggested_values_can_be_applied() {
 
 #[test]
 fn removing_nodes_says_how_many_events_no_longer_happen() {
-    let state = State::open("v=1&s=blank-leader&do=5.put.x.1_30.kill.n3");
+    let state = State::open("v=2&s=blank-leader&do=5.put.x.1_30.kill.n3");
     let with = |nodes| state.after(&Action::Edit(Edit::set("nodes", nodes)));
     assert_eq!(with(2).notice(), Some("One event needs a node that is gone, so it no longer happens."));
     assert_eq!(with(4).notice(), None);

@@ -107,7 +107,7 @@ pub(crate) fn RingView(props: &ViewProps) -> Html {
         handlers: handlers.clone(),
     };
     let open = props.frame.as_ref().and_then(Frame::open);
-    let drawer = open.map(|(tab, contents)| (contents.of_ring)(tab, &companions)).unwrap_or_default();
+    let drawer = open.map_or_default(|(tab, contents)| (contents.of_ring)(tab, &companions));
     let handlers = Handlers { on_press, ..handlers };
     let dock = widget_control(props, &results, nodes).unwrap_or_default();
     // Use the playground's full version of this view if it has loaded, otherwise the reduced one for widgets.

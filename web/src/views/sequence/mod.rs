@@ -175,7 +175,7 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
         sight,
         set_sight: &set_sight,
     });
-    let (drawer, key) = opened.as_ref().map(edition.drawer).unwrap_or_default();
+    let (drawer, key) = opened.as_ref().map_or_default(edition.drawer);
     let is_question = playing.is_introducing
         && !state.is_changed()
         && headline.about_ns.is_some_and(|about_ns| at_ns < about_ns);

@@ -65,7 +65,7 @@ pub(super) fn use_told(
         let (room, sight) = (*shown)?;
         let telling = Telling::new(results, sight.lane)?;
         let (lane, has_tabs) = (telling.lane, telling.setups > 1);
-        let causes = explanation.as_ref().map(|it| story::pins(it, lane)).unwrap_or_default();
+        let causes = explanation.as_ref().map_or_default(|it| story::pins(it, lane));
         let pins = Pins { lines: touched.clone(), ..causes };
         let script = results.run.scenario().experiment().script_lines();
         let movable: Option<Vec<usize>> =

@@ -189,7 +189,7 @@ pub(crate) fn Surface(SurfaceProps { class, handlers, state, dispatch, children 
         (None, Some((text, at))) if drag.ghost.is_none() && !state.is_dragging() => {
             html! { <Tip class="tip" text={text.clone()} at={*at} /> }
         }
-        _ => drag.ghost.map(|(text, at)| html! { <Tip class="tip ghost" {text} {at} /> }).unwrap_or_default(),
+        _ => drag.ghost.map_or_default(|(text, at)| html! { <Tip class="tip ghost" {text} {at} /> }),
     };
     html! {
         <div ref={root} class={class.clone()} onclick={onclick.clone()} oncontextmenu={onclick} {onkeydown} {onpointerover} {onfocusin}

@@ -21,9 +21,9 @@ use crate::figure::Figure;
 use crate::rounds::{Contestant, rounds};
 use crate::{goal, report};
 
-const THREE_HUNDRED: &str = "v=1&s=three-hundred&down=none&down0=none";
-const HUNDRED: &str = "v=1&s=three-hundred&nodes=100&racks=10&down=none&down0=none";
-const TEN_THOUSAND: &str = "v=1&s=rack-blind&parts=10000&compare=none";
+const THREE_HUNDRED: &str = "v=2&s=three-hundred&down=none&down0=none";
+const HUNDRED: &str = "v=2&s=three-hundred&nodes=100&racks=10&down=none&down0=none";
+const TEN_THOUSAND: &str = "v=2&s=rack-blind&parts=10000&compare=none";
 /// The partition count for placements that use numbered partitions instead of ring ranges.
 const MANY: u32 = 10_000;
 

@@ -29,7 +29,7 @@ impl Shown {
     fn address(&self) -> String {
         let Shown { until_ms, script, .. } = self;
         format!(
-            "v=1&s=quarter&nodes=3&repl=leader&show=time&ack=semi.1&link=all.exp.1ms&disk=all.1ms&clients=3\
+            "v=2&s=quarter&nodes=3&repl=leader&show=time&ack=semi.1&link=all.exp.1ms&disk=all.1ms&clients=3\
              &load=zipf.99&keys=100&detect=timeout.100ms&timeout=200ms&retry=5.50ms&beat=30ms&until={until_ms}ms\
              &do={script}"
         )

@@ -51,7 +51,7 @@ fn event_times(scenario: &Scenario) -> Vec<u64> {
 impl TrafficRun {
     /// True if two scenarios with a plot give it different inputs.
     pub fn tells_apart([one, other]: [&Scenario; 2]) -> bool {
-        (one.plot(), one.added().new_keys) != (other.plot(), other.added().new_keys)
+        (one.plot(), one.new_keys) != (other.plot(), other.new_keys)
             || with_setup(one, |ours| with_setup(other, |theirs| ours != theirs))
     }
 

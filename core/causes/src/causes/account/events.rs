@@ -127,7 +127,7 @@ pub fn idle_events(scenario: &Scenario, play: &dyn Fn(usize, &Scenario) -> Optio
         let is_obeyed = |event: &ScriptLine| {
             setup.plot_pane().is_none()
                 && event.at_ns <= experiment.until_ns()
-                && panes.iter().any(|pane| inputs::obeys(*pane, setup, &event.verb))
+                && panes.iter().any(|pane| inputs::obeys(*pane, &event.verb))
         };
         idle.retain(|(line, _)| !is_obeyed(&script[*line]));
         for (line, why) in idle {

@@ -19,7 +19,7 @@ use quorate_model::{
 
 /// The views that a setup reaches: those that are shown, and those that answer its expectations.
 fn panes(setup: &Scenario) -> Vec<Pane> {
-    let judges: Vec<Pane> = setup.expected().iter().filter_map(|it| judge(setup, it)).collect();
+    let judges: Vec<Pane> = setup.expectations().iter().filter_map(|it| judge(setup, it)).collect();
     let all = Pane::words().into_iter().map(|(_, pane)| pane);
     all.filter(|pane| setup.shows(*pane) || judges.contains(pane)).collect()
 }

@@ -83,9 +83,7 @@ fn why_idle(setup: &Scenario, line: &ScriptLine, nodes: &mut Vec<NodeState>) -> 
         _ if setup.plot_pane() != Some(Pane::Load) => {
             skipped("is about a node, and a move or a payment has none")
         }
-        _ if !inputs::obeys(Pane::Load, setup, &line.verb) => {
-            skipped("isn’t simulated with rates of traffic")
-        }
+        _ if !inputs::obeys(Pane::Load, &line.verb) => skipped("isn’t simulated with rates of traffic"),
         _ if line.at_ns >= setup.experiment().until_ns() => skipped("happens after the end of the run"),
         Verb::Add(id) if nodes.iter().any(|node| node.id == id) => {
             skipped("is about a node that is in the cluster already")

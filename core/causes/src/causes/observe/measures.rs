@@ -13,7 +13,7 @@ use quorate_model::{
     consistency::{Guarantee, Untested},
     load::{NodeLoad, Stretch, TrafficRun},
     resharding::{self, Audit, MoveRun, Plan, Side},
-    scenario::{Action, Expect, Expected, Measurement, Pane, Scenario, Text, Trouble},
+    scenario::{Action, Expectation, Expected, Measurement, Pane, Scenario, Text, Trouble},
     trace::time_text,
     transactions::{ANN, BEN, Ending, Message, PaymentRun},
     util::{SECOND_NS, counted},
@@ -122,33 +122,20 @@ pub(in crate::causes) fn lacks_plot(measurement: Measurement) -> Doubt {
 
 impl Measures {
     /// The verdict on the subject of an expectation, whether the author hopes for it or fears it.
-    pub(in crate::causes) fn judge(&self, expect: &Expect) -> Finding {
+    pub(in crate::causes) fn judge(&self, expect: &Expectation) -> Finding {
         let finding = match self {
             Measures::Traffic(run, names) => judge_traffic(run, names, expect),
             Measures::Move(run) => judge_move(run, expect),
             Measures::Payment(payment) => payment.judge(expect),
         };
-        finding.unwrap_or_else(|| match expect {
-            Expect::Result(_) => open(Doubt::NoCheck),
-            Expect::Number(threshold) => open(lacks_plot(threshold.measurement)),
+        finding.unwrap_or_else(|| match expect.subject {
+            Expected::Number(measurement) => open(lacks_plot(measurement)),
+            _ => open(Doubt::NoCheck),
         })
     }
 }
 
-/// What an expectation asks about.
-enum Subject<'a> {
-    Result(&'a Expected),
-    /// A value that equals its threshold is neither under nor over it. So the flag says whether the author asks for "over".
-    Number(Measurement, bool),
-}
-
-const fn subject(expect: &Expect) -> Subject<'_> {
-    match expect {
-        Expect::Result(result) => Subject::Result(&result.subject),
-        Expect::Number(threshold) => Subject::Number(threshold.measurement, threshold.is_reached),
-    }
-}
-
+/// A value that equals its threshold is neither under nor over it. So it must exceed it if the author asks for "over".
 const fn reaches(value: u64, threshold: u64, must_exceed: bool) -> bool {
     if must_exceed { value > threshold } else { value >= threshold }
 }
@@ -158,7 +145,7 @@ fn failures(count: u64, test: Test) -> Finding {
 }
 
 /// `None` if traffic has no such thing.
-fn judge_traffic(run: &TrafficRun, names: &[String], expect: &Expect) -> Option<Finding> {
+fn judge_traffic(run: &TrafficRun, names: &[String], expect: &Expectation) -> Option<Finding> {
     const PPM_PER_CENT: u64 = 10_000;
     let unsent = |after_ns: u64| {
         let mut later = run.stretches.iter().filter(|stretch| stretch.to_ns > after_ns);
@@ -187,13 +174,13 @@ fn judge_traffic(run: &TrafficRun, names: &[String], expect: &Expect) -> Option<
         )
     };
     let overload = |after_ns| load(after_ns, &|load, _| load >= NodeLoad::OVERLOAD);
-    Some(match subject(expect) {
-        Subject::Result(Expected::Incident(Trouble::OverloadedNode)) => overload(0),
-        Subject::Number(Measurement::Overload { after_ns }, _) => overload(after_ns),
-        Subject::Number(Measurement::Load { ppm, after_ns }, must_exceed) => {
-            load(after_ns, &|_, own_ppm| reaches(own_ppm, ppm, must_exceed))
+    Some(match &expect.subject {
+        Expected::Incident(Trouble::OverloadedNode) => overload(0),
+        &Expected::Number(Measurement::Overload { after_ns }) => overload(after_ns),
+        &Expected::Number(Measurement::Load { ppm, after_ns }) => {
+            load(after_ns, &|_, own_ppm| reaches(own_ppm, ppm, expect.happens))
         }
-        Subject::Result(Expected::Incident(Trouble::FailedRequest)) => {
+        Expected::Incident(Trouble::FailedRequest) => {
             let piles_up = |node: &NodeLoad| node.is_overloaded() || node.is_paused && node.requests > 0.0;
             let has_queue = run.stretches.last().is_some_and(|last| last.nodes.iter().any(piles_up));
             let under_way = doubt_if(has_queue, "Requests are still piling up when the run ends.");
@@ -204,7 +191,7 @@ fn judge_traffic(run: &TrafficRun, names: &[String], expect: &Expect) -> Option<
 }
 
 /// `None` if a move has no such thing. It always runs until it is done or stops.
-fn judge_move(run: &MoveRun, expect: &Expect) -> Option<Finding> {
+fn judge_move(run: &MoveRun, expect: &Expectation) -> Option<Finding> {
     let of_switch = || Test { missing: untested_switch(run), under_way: None };
     let lost = || {
         let Audit { missing, undeleted, .. } = Audit::of(&run.history, run.setup.rows);
@@ -215,26 +202,27 @@ fn judge_move(run: &MoveRun, expect: &Expect) -> Option<Finding> {
         };
         (Verdict::of_incident(missing + undeleted > 0, of_switch()), String::from(clause))
     };
-    Some(match subject(expect) {
-        Subject::Result(Expected::Incident(Trouble::LostWrite)) => lost(),
-        Subject::Result(Expected::Holds(Guarantee::AcknowledgedKept)) => {
+    Some(match &expect.subject {
+        Expected::Incident(Trouble::LostWrite) => lost(),
+        Expected::Holds(Guarantee::AcknowledgedKept) => {
             let (verdict, clause) = lost();
             (verdict.negated(), clause)
         }
-        Subject::Result(Expected::Incident(Trouble::FailedRequest)) => {
+        Expected::Incident(Trouble::FailedRequest) => {
             let missing = (run.setup.rate == 0).then_some(Doubt::NoRequests);
             failures(run.refused, Test { missing, under_way: None })
         }
-        Subject::Number(Measurement::Wait { ns }, must_exceed) => {
+        &Expected::Number(Measurement::Wait { ns }) => {
             let pause_ns = run.pauses.iter().map(|pause| pause.span.ns()).max().unwrap_or(0);
-            let has_waited =
-                run.setup.writes_per_s() > 0 && !run.pauses.is_empty() && reaches(pause_ns, ns, must_exceed);
+            let has_waited = run.setup.writes_per_s() > 0
+                && !run.pauses.is_empty()
+                && reaches(pause_ns, ns, expect.happens);
             (
                 Verdict::of_incident(has_waited, of_switch()),
                 format!("the longest pause of writes is {}", rounded(pause_ns)),
             )
         }
-        Subject::Number(Measurement::Moved, _) => {
+        Expected::Number(Measurement::Moved) => {
             let is_moved = run.ending == resharding::Ending::Moved;
             let clause = if is_moved { "the move finishes" } else { "the move doesn’t finish" };
             (Verdict::of_ending(is_moved, Test { missing: None, under_way: None }), clause.into())
@@ -261,10 +249,10 @@ impl Payment {
     }
 
     /// `None` if a payment has no such thing.
-    fn judge(&self, expect: &Expect) -> Option<Finding> {
+    fn judge(&self, expect: &Expectation) -> Option<Finding> {
         let run = &self.run;
-        Some(match subject(expect) {
-            Subject::Result(Expected::LastRead(name, value)) => {
+        Some(match &expect.subject {
+            Expected::LastRead(name, value) => {
                 let Some(account) = self.owners.iter().position(|owner| owner == name) else {
                     return Some(open(Doubt::Undecided(format!("{name} has no account."))));
                 };
@@ -275,16 +263,16 @@ impl Payment {
                     format!("{name} has {}", counted(balance.unsigned_abs().into())),
                 )
             }
-            Subject::Number(Measurement::Wait { ns }, must_exceed) => {
+            &Expected::Number(Measurement::Wait { ns }) => {
                 let lock_ns = run.longest_lock_ns();
                 let is_open = run.is_locked(ANN) || run.is_locked(BEN);
                 let clause = if is_open { "an account is still locked after" } else { "the longest lock is" };
                 (
-                    Verdict::of_incident(reaches(lock_ns, ns, must_exceed), self.test()),
+                    Verdict::of_incident(reaches(lock_ns, ns, expect.happens), self.test()),
                     format!("{clause} {}", rounded(lock_ns)),
                 )
             }
-            Subject::Number(Measurement::AllOrNothing, _) => {
+            Expected::Number(Measurement::AllOrNothing) => {
                 let clause = match run.ending() {
                     Ending::Halfway => "only one balance has changed",
                     Ending::Paid => "both balances have changed",

@@ -61,12 +61,11 @@ impl<'a> Record<'a> {
     /// `None` if the run didn't reach its end.
     pub fn new(scenario: &Scenario, trace: &'a Trace, verdicts: &[Verdict]) -> Option<Self> {
         let requests = requests(scenario, trace).into_iter().map(|(op, _, request)| (op, request)).collect();
-        let (facts, tested, doubts) = (Vec::new(), [FactKind::Unanswered].into(), Vec::new());
+        let (facts, tested, doubts) = (Vec::new(), [FactKind::Unanswered, FactKind::Lost].into(), Vec::new());
         let mut record = Record { trace, requests, facts, tested, doubts };
-        record.tested.extend(Untested::gap_in_model(trace).is_none().then_some(FactKind::Lost));
         // A cluster that refuses all writes has been asked, and has lost none.
         let unwritten = trace.operations.iter().all(|op| !op.kind.is_write()).then_some(Untested::NoWrites);
-        record.doubt(FactKind::Lost, unwritten.or(Untested::gap_in_model(trace)).map(Doubt::Untested));
+        record.doubt(FactKind::Lost, unwritten.map(Doubt::Untested));
         // Only the partitions that clients use are simulated, and a node outside them may have led another.
         let is_unseen = |event: &Event| {
             matches!(event.what, EventKind::Killed | EventKind::Crashed)

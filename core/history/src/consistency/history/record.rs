@@ -138,7 +138,6 @@ impl History {
     }
 
     /// Adds an operation without checking the limit on the history's size, for callers that enforce their own limit.
-    #[doc(hidden)]
     pub fn push_unlimited(&mut self, new: &NewOperation<'_>) -> Result<(), HistoryError> {
         if new.end.is_some_and(|end| end < new.start) {
             return Err(HistoryError::EndsBeforeStart);

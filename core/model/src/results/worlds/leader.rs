@@ -3,8 +3,8 @@
 use super::{Plan, ReplicaPlacement, Schedule, WorldBuilder};
 use crate::{
     failure_detector::Detector,
+    protocol::Workload,
     protocol::leader_follower::{Bug, InSyncRules, LeaderFollower, Members, Quirks, Rules, Setup, Waits},
-    protocol::{Behaviour, Workload},
     real_systems::SystemConfig,
     scenario::{Mode, Scenario, SchemeKind, Verb},
     sim::{Fault, Network, Peer, Step, World},
@@ -22,7 +22,7 @@ pub(crate) struct Leader {
 
 /// On failure, returns a message to show to the user.
 pub(crate) fn leader_plan(scenario: &Scenario, mode: &Mode) -> Result<Plan<Leader>, String> {
-    let (ref rules, of_system) = mode.quirks(scenario.experiment().behaviour());
+    let (ref rules, of_system) = mode.quirks();
     let script = scenario.experiment().script_lines();
     let voters = scenario.voters(mode);
     let is_watched = rules.detect != Detector::None && voters.is_none()
@@ -65,8 +65,6 @@ pub(crate) fn leader_world(
     let has_all_nodes = setup.groups[0].nodes.len() == scenario.now().nodes().len();
     let is_everywhere = !stage.is_placed && has_all_nodes && quirks.arbiter.is_none();
     let mut world = stage.world(machine).with_connections(quirks.connection_ns);
-    world.trace_mut().real_leader_steps_down_late =
-        mode.real_leader_steps_down_late() && quirks.demotion_ns.is_none();
     world.trace_mut().has_pipeline = setup.rules.pipeline.is_some();
     if !is_everywhere {
         let with_data = |group: &Members| {
@@ -80,7 +78,7 @@ pub(crate) fn leader_world(
 
 /// Adds the quirks that depend on the cluster or on the run.
 fn in_this_cluster(of_system: &Quirks, builder: &WorldBuilder<'_>, mode: &Mode, rules: &Rules) -> Quirks {
-    let (experiment, chosen) = (builder.scenario.experiment(), mode.system.as_ref());
+    let chosen = mode.system.as_ref();
     let nodes: Vec<ActorAt> =
         builder.scenario.now().nodes().iter().filter_map(|node| builder.node(node.id)).collect();
     let voters = builder.scenario.voters(mode);
@@ -94,8 +92,7 @@ fn in_this_cluster(of_system: &Quirks, builder: &WorldBuilder<'_>, mode: &Mode, 
             .filter(|_| has_votes && nodes.len() > 2 && chosen.is_some_and(SystemConfig::has_arbiter)),
         priorities: priorities.filter(|(_, priority)| has_votes && *priority != 1).collect(),
         picks_standby: chosen.is_some_and(|it| it.picks_standby(rules)),
-        trusts_reports: experiment.behaviour() >= Behaviour::V4
-            && chosen.is_some_and(|it| it.get("sen") == "apart" && it.get("fo") != "none"),
+        trusts_reports: chosen.is_some_and(|it| it.get("sen") == "apart" && it.get("fo") != "none"),
         electors: if builder.scenario.elects_master(mode) { nodes } else { Vec::new() },
         shards: shards(builder, mode),
         ..*of_system
@@ -103,8 +100,7 @@ fn in_this_cluster(of_system: &Quirks, builder: &WorldBuilder<'_>, mode: &Mode, 
 }
 
 fn shards(builder: &WorldBuilder<'_>, mode: &Mode) -> Vec<Members> {
-    let is_cluster = mode.system.as_ref().is_some_and(SystemConfig::has_masters)
-        && builder.scenario.experiment().behaviour() >= Behaviour::V4;
+    let is_cluster = mode.system.as_ref().is_some_and(SystemConfig::has_masters);
     let count = builder.placement.as_ref().map_or(0, |it| it.layout.masters().len());
     (0..count).filter(|_| is_cluster && count > 1).map(|partition| members(builder, partition)).collect()
 }
@@ -146,7 +142,6 @@ fn setup(builder: &WorldBuilder<'_>, rules: &Rules, quirks: Quirks, network: &Ne
         InSyncRules::new(rules, builder.scenario.now().min_insync()).filter(|_| rules.pipeline.is_none());
     let of_nodes = if in_sync.is_some() { rules.with_controller() } else { rules.clone() };
     Setup {
-        behaviour: experiment.behaviour(),
         rules: Rules { beat_ns: rules.beat_ns(), ..of_nodes },
         quirks,
         in_sync,
@@ -162,8 +157,8 @@ fn setup(builder: &WorldBuilder<'_>, rules: &Rules, quirks: Quirks, network: &Ne
         retries: experiment.retries(),
         retry_wait_ns: experiment.retry_wait_ns(),
         seed: builder.scenario.now().seed(),
-        tie: experiment.added().tie as usize - 1,
-        phase: experiment.added().phase.into(),
+        tie: experiment.tie as usize - 1,
+        phase: experiment.phase.into(),
         bug: None,
     }
 }

@@ -25,7 +25,7 @@ pub(crate) struct WithoutLeader {
 
 /// On failure, returns a message to show to the user.
 pub(crate) fn leaderless_plan(scenario: &Scenario) -> Result<Plan<WithoutLeader>, String> {
-    let (ref rules, quirks) = without_leader(&scenario.modes()[0], scenario.experiment().behaviour());
+    let (ref rules, quirks) = without_leader(&scenario.modes()[0]);
     let quirks = Quirks {
         check_ns: quirks.check_ns.filter(|ns| needs_checks(scenario, rules, *ns)),
         checks_from_ns: first_trouble_ns(scenario),
@@ -127,7 +127,6 @@ fn setup(builder: &WorldBuilder<'_>, rules: &Rules, network: &Network) -> Result
     check_counts(rules, &groups)?;
     let is_off = |node: &&Node| cluster.off().any(|unit| node.is_in(unit));
     let setup = Setup {
-        behaviour: experiment.behaviour(),
         rules: rules.clone(),
         groups,
         later_groups,
@@ -313,7 +312,7 @@ mod tests {
     use alloc::vec;
 
     fn setup_of(fields: &str) -> Result<Setup, String> {
-        let parsed = parse(&format!("v=1&repl=leaderless&{fields}"));
+        let parsed = parse(&format!("v=2&repl=leaderless&{fields}"));
         assert_eq!(parsed.problems, vec![], "{fields}");
         leaderless_plan(&parsed.scenario).map(|plan| plan.protocol.setup)
     }

@@ -12,7 +12,7 @@ mod stage;
 
 use crate::results::{placement::PartitionLayout, ring_cache::ClusterRing};
 use crate::{
-    protocol::{Behaviour, Roster, Workload},
+    protocol::{Roster, Workload},
     scenario::{Keys, Load, MemberChange, MemberPlan, RequestOptions, Scenario},
     sim::{ActorSpec, ClientRequest, Latency, Network, Peer, Route, Step},
     trace::{Actor, ActorAt, OpKind, TextAt, Texts},
@@ -178,7 +178,6 @@ impl<'a> WorldBuilder<'a> {
             script,
             casting: self.casting(),
             newcomers: self.roster().changes.iter().filter_map(|change| change.joins).collect(),
-            are_requests_last: experiment.behaviour() >= Behaviour::V2,
             is_placed: self.placement.is_some(),
             texts: self.texts,
         };

@@ -87,7 +87,7 @@ pub(crate) fn multi_leader_plan(
             waits: mode.leader.ack.waits,
             detect: mode.leader.detect,
             beat_ns: mode.leader.beat_ns(),
-            eviction_ns: scenario.has_primary_component(mode).then_some(EVICTION_NS),
+            eviction_ns: mode.has_primary_component().then_some(EVICTION_NS),
             synced_kinds: synced_kinds(mode),
             resend_ns: actors().map(|from| actors().map(|to| resend_ns(from, to)).collect()).collect(),
             timeout_ns: experiment.timeout_ns(),

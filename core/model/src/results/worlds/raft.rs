@@ -4,7 +4,6 @@ use super::{Plan, WorldBuilder, groups::Grouped};
 use crate::{protocol::consensus::Algorithm, util::NodeId};
 use crate::{
     protocol::{
-        Behaviour,
         consensus::{Consensus, Membership, PlantedBug, Servers, Setup},
         leader_follower::Members,
         raft::Config,
@@ -47,9 +46,7 @@ pub(crate) fn raft_world(
 
 /// ZooKeeper's servers would wait for a first leader that is down until `initLimit`. Real ones never choose it.
 fn first_leader(scenario: &Scenario) -> Option<NodeId> {
-    let is_zookeeper = scenario.has_system()
-        && scenario.algorithm() == Algorithm::Zab
-        && scenario.experiment().behaviour() >= Behaviour::V4;
+    let is_zookeeper = scenario.has_system() && scenario.algorithm() == Algorithm::Zab;
     scenario.experiment().first_leader().filter(|id| !(is_zookeeper && scenario.now().is_down(*id)))
 }
 
@@ -78,11 +75,7 @@ fn setup(scenario: &Scenario, first_server: ActorAt, bug: Option<PlantedBug>) ->
         retries: experiment.retries(),
         retry_wait_ns: experiment.retry_wait_ns(),
         seed: scenario.now().seed(),
-        habits: mode
-            .system
-            .as_ref()
-            .filter(|_| experiment.behaviour() >= Behaviour::V4)
-            .map_or_default(|it| it.elected_habits(experiment.timeout_ns())),
+        habits: mode.system.as_ref().map_or_default(|it| it.elected_habits(experiment.timeout_ns())),
     }
 }
 

@@ -24,7 +24,6 @@ pub(super) struct Stage {
     pub(super) casting: Option<Casting>,
     /// The nodes that join during the run.
     pub(super) newcomers: Vec<ActorAt>,
-    pub(super) are_requests_last: bool,
     /// False if the run has a single partition, which no placement has chosen nodes for.
     pub(super) is_placed: bool,
 }
@@ -43,8 +42,7 @@ impl Stage {
             ActorSpec { actor, machine: machine(ActorAt(at), actor), disk_ns, skew_ns, drift_ppm }
         };
         let actors = (0..).zip(self.hosts).map(with_machine).collect();
-        let script =
-            Script { steps: self.script, texts: self.texts, are_requests_last: self.are_requests_last };
+        let script = Script { steps: self.script, texts: self.texts };
         let mut world = script.start(actors, self.network);
         if let Some(casting) = self.casting {
             world = world.with_casting(casting);

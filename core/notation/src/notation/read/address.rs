@@ -27,7 +27,7 @@ use quorate_model::{
     real_systems::{SystemConfig, Values},
     scenario::{
         Cluster, Code, Edit, Mention, Pane, Problem, SETTINGS, Scenario, SchemeKind, ScriptLine, Text,
-        default_behaviour, is_of_protocol, key, parse,
+        is_of_protocol, key, parse,
     },
     util::{Named, limit},
 };
@@ -162,9 +162,7 @@ impl Source<'_> {
         {
             return;
         }
-        let mut staged = fields.clone();
-        staged.set("model", fields.get(key::MODEL).unwrap_or(default_behaviour(true).id()));
-        let silent = staged.parse().scenario;
+        let silent = fields.parse().scenario;
         let stated = silent.clone().stating(Mention::shared(key::RF));
         let differs = |at| silent.only_setup(at).unplaced_copies() != stated.only_setup(at).unplaced_copies();
         if (0..silent.setup_count()).any(differs) {
@@ -218,7 +216,7 @@ impl Source<'_> {
                 .system_layout()
                 .into_iter()
                 .filter(|_| !is_shared || !scenario.system_layout().is_empty());
-            for (key, value) in layout.chain(staged.patience()).chain(self.sites(&staged, setup)) {
+            for (key, value) in layout.chain(self.sites(&staged, setup)) {
                 if fields.get(key).is_none() && !self.has_example {
                     fields.set(key, value);
                 }

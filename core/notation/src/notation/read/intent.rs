@@ -3,7 +3,7 @@
 use super::{Analysis, Meaning, Row};
 use crate::notation::{plot_line, remark::plain, token::split_any_comment};
 use alloc::{format, string::String, vec::Vec};
-use quorate_model::scenario::{Action, Asking, Flow, Keyspace, PlotLine, Scenario, key};
+use quorate_model::scenario::{Action, Flow, Keyspace, PlotLine, Scenario, key};
 
 /// The systems that have another name with several leaders.
 const WITH_SEVERAL_LEADERS: [(&str, &str); 2] = [("mysql", "mysql-ring"), ("mariadb", "mariadb-ring")];

@@ -250,7 +250,7 @@ pub(super) fn mark(rows: &[Row<'_>], Attempt { analysis, remarks }: &mut Attempt
             .meanings
             .iter()
             .any(|meaning| matches!(meaning, Meaning::Field(_, field) if field == key::LOOSE))
-            && scenario.added().is_read_loosely
+            && scenario.is_read_loosely
         {
             let message =
                 "The text behind this link said more than we can run, so no expectation is checked.";

@@ -6,6 +6,7 @@ use crate::notation::{
     token::{JOINER, spaced, split_any_comment},
 };
 use alloc::{borrow::Cow, format, string::String, vec::Vec};
+use quorate_model::migrate;
 
 #[derive(Clone)]
 pub(super) struct Row<'a> {
@@ -120,6 +121,7 @@ pub(super) fn rows<'a>(text: &'a str, remarks: &mut Remarks) -> Vec<Row<'a>> {
     }
     let row = |(number, line): (usize, &'a str)| {
         let line = line.trim_matches(['\u{feff}', '\u{200b}']);
+        let line = if migrate::is_ignored_line(line) { "" } else { line };
         Row { number, typed: line.into(), read: line.into(), is_step: false }
     };
     (1..).zip(lines).take(end).skip(start).map(row).collect()

@@ -5,7 +5,7 @@ use crate::notation::{Fix, Remark, remark::plain};
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
     results::Runner,
-    scenario::{Asking, Pane, Scenario, SchemeKind, ScriptLine, Verb, key},
+    scenario::{Pane, Scenario, SchemeKind, ScriptLine, Verb, key},
     sim::{Ends, Peer},
     util::{ClientId, Named, OrderBy},
 };

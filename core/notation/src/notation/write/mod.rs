@@ -14,7 +14,7 @@ use super::{
     BASE, Fields,
     asking::{QUESTION, never_line},
     cast::Cast,
-    derived, expect_line, plot_line,
+    derived, expectation_words, plot_line,
     quantity::time_text,
     read::without_time,
     scenario_of, subject,
@@ -39,7 +39,7 @@ pub fn to_text(scenario: &Scenario) -> String {
 }
 
 fn asks_for_list(scenario: &Scenario) -> bool {
-    scenario.added().wanted == Some(Wanted::List)
+    scenario.wanted == Some(Wanted::List)
 }
 
 /// Writes a story without times. Each pair is a time in ns and its line.
@@ -103,7 +103,7 @@ impl<'a> Draft<'a> {
 
     /// The text without times, if the scenario shows none and its events are where steps would be.
     fn as_steps(&self) -> Option<String> {
-        let mut draft = (!self.scenario.added().shows_times).then(|| self.clone())?;
+        let mut draft = (!self.scenario.shows_times).then(|| self.clone())?;
         draft.settings.retain(|(_, key, _)| key != key::TIMES);
         draft.has_times = false;
         draft.means_it().then(|| draft.text())
@@ -278,10 +278,10 @@ impl<'a> Draft<'a> {
             ..Default::default()
         };
         let expectations =
-            self.scenario.expected().into_iter().map(|it| format!("expect {}", expect_line(&shown, &it)));
+            self.scenario.expectations().iter().map(|it| format!("expect {}", expectation_words(&shown, it)));
         let expectations = (asks_for_list(self.scenario).then(|| QUESTION.into()).into_iter())
             .chain(expectations)
-            .chain(self.scenario.added().nevers.iter().copied().map(never_line));
+            .chain(self.scenario.nevers.iter().copied().map(never_line));
         let mut settings: Vec<String> = of_setup(0).collect();
         let (head, [rules, prose]) = match &self.terms {
             Some(terms) => (

@@ -5,7 +5,7 @@ use super::{
 };
 use crate::{
     protocol::{paxos, raft, zab},
-    sim::{self, ClientRequest, Label, Labelled, Machine, Notice, Order},
+    sim::{self, ClientRequest, Label, Labelled, Machine, Order},
     trace::{Actor, ActorAt, OpAt, Style, Topic},
     util::PartitionId,
 };
@@ -44,7 +44,6 @@ pub enum Consensus {
 }
 
 impl Consensus {
-    #[doc(hidden)]
     pub fn new(setup: &Setup, me: ActorAt, actor: Actor) -> Self {
         match actor {
             Actor::Client(_) => Consensus::Client(Client::new(setup, me)),
@@ -100,15 +99,9 @@ impl Machine for Consensus {
     fn on_order(&mut self, order: Order, effects: &mut Effects) {
         match self {
             Consensus::Operator(operator) => operator.on_order(order, effects),
+            Consensus::Node(node) if let Order::Lag(ns) = order => node.set_lag(ns, effects),
             Consensus::Node(node) if order == Order::Stop => node.prepare_to_stop(effects),
             _ => {}
-        }
-    }
-
-    fn on_notice(&mut self, notice: Notice<'_>, effects: &mut Effects) {
-        match (&mut *self, notice) {
-            (Consensus::Node(node), Notice::Lag(ns)) => node.set_lag(ns, effects),
-            _ => notice.as_handover(self, effects),
         }
     }
 

@@ -29,7 +29,8 @@ impl Operator {
             | Order::NextChange
             | Order::Stop
             | Order::Cancel
-            | Order::Pin(_) => return,
+            | Order::Pin(_)
+            | Order::Lag(_) => return,
         };
         self.wanted = Membership { learners: learners.without(id), ..Membership::of(voters) };
         self.orders += 1;

@@ -20,7 +20,6 @@ pub struct Command {
 
 impl Command {
     /// A command that carries nothing but its number, for logs that are replicated but never applied to keys and values.
-    #[doc(hidden)]
     pub const fn numbered(number: u32) -> Self {
         let request = ClientRequest {
             kind: OpKind::Put,

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     protocol::Workload,
-    sim::{ClientRequest, Machine, Notice, Order},
+    sim::{ClientRequest, Machine, Order, Sight},
     trace::{Actor, ActorAt, OpAt},
 };
 use alloc::{rc::Rc, string::String};
@@ -32,7 +32,6 @@ enum Kind {
 
 impl LeaderFollower {
     /// Only the kind of the actor matters.
-    #[doc(hidden)]
     pub fn of(actor: Actor, me: ActorAt, setup: &Rc<Setup>, workload: Option<Rc<Workload>>) -> Self {
         LeaderFollower(match (actor, setup.rules.pipeline, &setup.in_sync) {
             (Actor::Node(_), Some(_), _) => Kind::DataNode(DataNode::new(setup, me)),
@@ -103,6 +102,7 @@ impl Machine for LeaderFollower {
 
     fn on_order(&mut self, order: Order, effects: &mut Effects) {
         match &mut self.0 {
+            Kind::Node(node) if let Order::Lag(ns) = order => node.set_lag(ns, effects),
             Kind::Node(node) => node.on_order(order, effects.now_ns()),
             Kind::Monitor(monitor) => monitor.on_order(order, effects),
             Kind::Controller(controller) => controller.on_order(order, effects),
@@ -111,18 +111,13 @@ impl Machine for LeaderFollower {
         }
     }
 
-    fn on_notice(&mut self, notice: Notice<'_>, effects: &mut Effects) {
-        match (&mut self.0, notice) {
-            (Kind::Node(node), Notice::Lag(ns)) => node.set_lag(ns, effects),
-            (Kind::Monitor(monitor), Notice::Promotion { group, to, sight })
-                if monitor.must_force(group.into(), to, sight) =>
-            {
+    fn on_promotion(&mut self, group: u16, to: ActorAt, sight: &Sight, effects: &mut Effects) {
+        match &mut self.0 {
+            Kind::Monitor(monitor) if monitor.must_force(group.into(), to, sight) => {
                 monitor.force_promotion(group.into(), to, sight, effects);
             }
-            (Kind::Controller(controller), Notice::Promotion { group, to, sight }) => {
-                controller.promote(group.into(), to, sight, effects);
-            }
-            _ => notice.as_handover(self, effects),
+            Kind::Controller(controller) => controller.promote(group.into(), to, sight, effects),
+            _ => self.hand_over(group, to, sight, effects),
         }
     }
 

@@ -4,8 +4,8 @@
 //! other partitions then make that client's reads wait. A real system sends the positions along with each write and each answer.
 //! Here, messages refer to one table, as they do for texts.
 
-use super::{Setup, message::LogPosition};
-use crate::{protocol::Behaviour, trace::OpAt};
+use super::message::LogPosition;
+use crate::trace::OpAt;
 use alloc::vec::Vec;
 
 #[derive(Clone, Debug)]
@@ -18,12 +18,6 @@ struct Write {
     needs: Vec<LogPosition>,
     /// The partition and position at which a leader first logged it.
     logged: Option<(u16, LogPosition)>,
-}
-
-impl Setup {
-    pub(super) fn tracks_dependencies(&self) -> bool {
-        self.rules.is_causal && self.behaviour >= Behaviour::V5
-    }
 }
 
 impl Dependencies {

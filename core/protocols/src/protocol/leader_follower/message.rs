@@ -296,8 +296,7 @@ pub(super) struct HeartbeatReply {
     pub(super) sent: u64,
     /// The heartbeat's send time, echoed back.
     pub(super) sent_ns: u64,
-    /// When the lease granted by this follower expires, by the leader's
-    /// [`lease_clock_ns`](super::replica::Replica::lease_clock_ns).
+    /// When the lease granted by this follower expires, by the leader's monotonic clock.
     pub(super) lease_until_ns: i64,
 }
 

@@ -110,7 +110,8 @@ impl Node {
             | Order::Remove(_)
             | Order::NextChange
             | Order::Cancel
-            | Order::Pin(_) => {}
+            | Order::Pin(_)
+            | Order::Lag(_) => {}
         }
     }
 

@@ -1,5 +1,5 @@
 //! Mechanisms of a real system that its [`Rules`](super::Rules) don't describe. Readers don't choose these: they come
-//! with the system, since [`Behaviour::V4`](crate::protocol::Behaviour::V4).
+//! with the system.
 
 use super::Members;
 use crate::trace::ActorAt;

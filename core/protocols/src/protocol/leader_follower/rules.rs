@@ -57,7 +57,7 @@ pub struct Rules {
     /// Interval between heartbeats. 0 means a quarter of the detector's timeout, or 100 ms for a detector without one.
     pub beat_ns: u64,
     /// The leader recognizes a retried write by finding the operation in its log, as with MongoDB's retryable writes and Kafka's
-    /// idempotent producers. Only with [`Behaviour::V2`](crate::protocol::Behaviour::V2).
+    /// idempotent producers.
     pub is_idempotent: bool,
     /// The leader refuses a client's write if it arrives ahead of that client's earlier writes. Kafka does this with the sequence
     /// numbers of idempotent producers (KIP-98).
@@ -72,7 +72,7 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// Shared links rely on these values, so they never change. A new rule must default to the old behaviour.
+    /// An address doesn't write these values, so changing one needs a step in the migration of addresses.
     pub const DEFAULT: Rules = Rules {
         ack: Ack { waits: Waits::Leader, stage: Stage::Durable },
         give_up_ns: None,
@@ -183,7 +183,6 @@ impl Waits {
     }
 
     /// Removes named followers that no longer exist. If none are left, the rule waits for any one follower.
-    #[doc(hidden)]
     pub fn retain(&mut self, exists: impl Fn(NodeId) -> bool) {
         let names_nobody = match self {
             Waits::Named(id) => !exists(*id),

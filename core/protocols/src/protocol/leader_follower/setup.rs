@@ -1,16 +1,10 @@
 use super::{Bug, Elect, InSyncRules, Judge, Quirks, ReadConcern, Rules, Store, Voters, Waits};
-use crate::{
-    failure_detector::Detector,
-    protocol::{Behaviour, Roster},
-    trace::ActorAt,
-    util::PartitionId,
-};
+use crate::{failure_detector::Detector, protocol::Roster, trace::ActorAt, util::PartitionId};
 use alloc::vec::Vec;
 
 /// The configuration of a simulation, known to all actors.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Setup {
-    pub behaviour: Behaviour,
     pub rules: Rules,
     pub quirks: Quirks,
     /// The partitions that are simulated.

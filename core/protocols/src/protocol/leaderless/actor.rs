@@ -1,7 +1,7 @@
 use super::{Quirks, Setup, client::Client, members::Monitor, message::Message, node::Node, outbox::Effects};
 use crate::{
     protocol::Workload,
-    sim::{ClientRequest, Machine, Notice, Order},
+    sim::{ClientRequest, Machine, Order, Sight},
     trace::{ActorAt, OpAt, StorageKind},
 };
 use alloc::{boxed::Box, rc::Rc, string::String};
@@ -85,16 +85,14 @@ impl Machine for Leaderless {
     fn on_order(&mut self, order: Order, effects: &mut Effects) {
         match (&mut self.0, order) {
             (Kind::Monitor(monitor), _) => monitor.on_order(effects),
+            (Kind::Node(node), Order::Lag(ns)) => node.set_lag(ns, effects),
             (Kind::Node(node), Order::Stop) => node.stop_ns = Some(effects.now_ns()),
             _ => {}
         }
     }
 
-    fn on_notice(&mut self, notice: Notice<'_>, effects: &mut Effects) {
-        if let (Kind::Node(node), Notice::Lag(ns)) = (&mut self.0, notice) {
-            node.set_lag(ns, effects);
-        }
-    }
+    /// No node leads.
+    fn on_promotion(&mut self, _: u16, _: ActorAt, _: &Sight, _: &mut Effects) {}
 
     fn on_stop(&mut self, is_flushed: bool, effects: &mut Effects) {
         if let Kind::Node(node) = &mut self.0 {

@@ -8,7 +8,6 @@ use super::{
     outbox::{Outbox, Suspects, timer},
 };
 use crate::{
-    protocol::Behaviour,
     quorum::{Group, Level, Operation},
     sim::ClientRequest,
     storage::{conflict::VersionSet, version::VersionVector},
@@ -386,34 +385,27 @@ impl Coordinator {
     /// Schedules the next attempts to deliver hints and to reach suspected nodes, if there are any.
     pub(super) fn schedule_tick(&mut self, out: &mut Outbox<'_>) {
         let needs_pings = self.gossiper.is_none() && !self.suspects.is_empty();
-        let pings_apart = self.setup.behaviour >= Behaviour::V2;
-        if needs_pings && pings_apart && !self.is_pinging {
+        if needs_pings && !self.is_pinging {
             self.is_pinging = true;
             out.effects.timer(PING_NS, timer::PING);
         }
-        let is_idle = self.hints.is_empty() && (pings_apart || !needs_pings);
-        if !self.is_ticking && !is_idle {
+        if !self.is_ticking && !self.hints.is_empty() {
             self.is_ticking = true;
             out.effects.timer(self.setup.rules.hints.every_ns.max(limit::MIN_PERIOD_NS), timer::TICK);
         }
     }
 
-    /// Delivers hints. With `Behaviour::V1`, also pings suspected nodes.
+    /// Delivers hints.
     fn on_tick(&mut self, out: &mut Outbox<'_>) {
         self.is_ticking = false;
         let has_gossip = self.gossiper.is_some();
         self.hints.on_tick(|whom| !has_gossip || !self.suspects.contains(whom), out);
-        if self.setup.behaviour == Behaviour::V1 && !has_gossip {
-            self.ping_suspects(out);
-        }
         self.schedule_tick(out);
     }
 
     /// Tells all other nodes that this one is back up, so that they stop suspecting it.
     fn report_back(&self, out: &mut Outbox<'_>) {
-        if self.setup.behaviour >= Behaviour::V2 {
-            self.tell_others(&Body::Ping, out);
-        }
+        self.tell_others(&Body::Ping, out);
     }
 
     fn tell_others(&self, body: &Body, out: &mut Outbox<'_>) {
@@ -430,13 +422,11 @@ impl Coordinator {
         self.schedule_tick(out);
     }
 
-    /// Pings the suspected nodes. `Behaviour::V1` skips nodes that were sent a hint, since the hint doubles as a ping.
     fn ping_suspects(&self, out: &mut Outbox<'_>) {
         let group = |partition: PartitionId| {
             self.setup.groups.iter().position(|group| group.partition == partition).unwrap_or(0) as u16
         };
-        let is_pinged = |whom| self.setup.behaviour >= Behaviour::V2 || !self.hints.is_sent_to(whom);
-        for (whom, partition) in self.suspects.iter().filter(|(whom, _)| is_pinged(*whom)) {
+        for (whom, partition) in self.suspects.iter() {
             out.send(whom, (group(partition), partition), Body::Ping);
         }
     }

@@ -201,11 +201,6 @@ impl Hints {
         }
     }
 
-    /// True if a hint to this node hasn't been confirmed yet.
-    pub(super) fn is_sent_to(&self, whom: ActorAt) -> bool {
-        self.all.iter().any(|hint| hint.whom == whom && self.sent.contains(&hint.number))
-    }
-
     /// The node stops. Hints that are not on disk are lost.
     pub(super) fn on_stop(&mut self, is_flushed: bool, out: &mut Outbox<'_>) {
         if is_flushed {

@@ -1,5 +1,4 @@
-//! Mechanisms of a real system that its [`Rules`](super::Rules) don't describe. They come with the system, since
-//! [`Behaviour::V4`](crate::protocol::Behaviour::V4).
+//! Mechanisms of a real system that its [`Rules`](super::Rules) don't describe. They come with the system.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quirks {

@@ -55,7 +55,7 @@ pub struct Rules {
 const SECOND: u64 = 1_000_000_000;
 
 impl Rules {
-    /// Shared links rely on these values, so they never change. A new rule must default to the old behaviour.
+    /// An address doesn't write these values, so changing one needs a step in the migration of addresses.
     pub const DEFAULT: Rules = Rules {
         w: 2,
         r: 2,

@@ -2,7 +2,7 @@ use super::{Bug, Rules};
 use crate::{
     hash::HashFn,
     placement::Copies,
-    protocol::{Behaviour, Roster},
+    protocol::Roster,
     quorum::{Level, Need, Operation},
     trace::ActorAt,
     util::PartitionId,
@@ -12,7 +12,6 @@ use alloc::vec::Vec;
 /// The configuration of a simulation, known to all actors.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Setup {
-    pub behaviour: Behaviour,
     pub rules: Rules,
     /// The partitions that are simulated.
     pub groups: Vec<Group>,

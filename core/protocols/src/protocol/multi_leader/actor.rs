@@ -9,7 +9,7 @@ use super::{
     node::Node,
 };
 use crate::{
-    sim::{ClientRequest, Machine, Notice, Order},
+    sim::{ClientRequest, Machine, Order, Sight},
     trace::{Actor, ActorAt, OpAt, Standing, StorageKind},
 };
 use alloc::{boxed::Box, rc::Rc, string::String};
@@ -22,7 +22,6 @@ pub enum MultiLeader {
 }
 
 impl MultiLeader {
-    #[doc(hidden)]
     pub fn new(setup: &Rc<Setup>, me: ActorAt, actor: Actor) -> Self {
         match actor {
             Actor::Node(_) => Self::Node(Box::new(Node::new(setup, me))),
@@ -94,18 +93,18 @@ impl Machine for MultiLeader {
     }
 
     fn on_order(&mut self, order: Order, effects: &mut Effects) {
-        if let Self::Node(node) = self {
-            node.on_order(order, effects);
+        match (self, order) {
+            (Self::Node(node), Order::Lag(ns)) => node.backlog.set_lag(ns, effects),
+            (Self::Node(node), _) => node.on_order(order, effects),
+            _ => {}
         }
     }
 
-    fn on_notice(&mut self, notice: Notice<'_>, effects: &mut Effects) {
-        match (self, notice) {
-            (Self::Node(node), Notice::Lag(ns)) => node.backlog.set_lag(ns, effects),
-            (Self::Node(node), Notice::Promotion { to, sight, .. }) if sight.runs(to) => {
-                node.on_promotion(effects);
-            }
-            _ => {}
+    fn on_promotion(&mut self, _: u16, to: ActorAt, sight: &Sight, effects: &mut Effects) {
+        if let Self::Node(node) = self
+            && sight.runs(to)
+        {
+            node.on_promotion(effects);
         }
     }
 

@@ -12,14 +12,12 @@ use alloc::vec::Vec;
 
 impl<M: Machine> World<M> {
     /// Keeps a journal. Call this before the first step.
-    #[doc(hidden)]
     #[must_use]
     pub const fn journaled(mut self) -> Self {
         self.effects.is_journaled = true;
         self
     }
 
-    #[doc(hidden)]
     pub fn end_with_journal(mut self, until_ns: u64) -> (Trace, Journal) {
         let journal = core::mem::take(&mut self.journal);
         (self.end(until_ns), journal)

@@ -2,7 +2,7 @@ mod journal;
 
 use super::{
     Casting, ClientRequest, Effect, Effects, Ends, Fault, Label, Labelled, Machine, MessageSlot, Network,
-    Notice, Order, Peer, Queue, Role, Sight,
+    Order, Peer, Queue, Role, Sight,
     connections::Connections,
     host::{Host, HostState},
     in_flight::Envelope,
@@ -34,9 +34,6 @@ pub struct World<M: Machine> {
     script: Vec<Step>,
     /// `None` if the script has no roles.
     casting: Option<Casting>,
-    /// If true, clients send their requests after all other events due at the same time. So a client reads an answer before it
-    /// sends its next request.
-    are_requests_last: bool,
     /// During a promotion, the link that is cut between the operator's tool and the chosen node. The operator goes there in person.
     by_hand: Option<(ActorAt, ActorAt)>,
     trace: Trace,
@@ -121,14 +118,12 @@ pub struct Script {
     pub steps: Vec<(u64, Step)>,
     /// The keys and values in the steps.
     pub texts: Texts,
-    /// If true, clients send their requests after all other events due at the same time.
-    pub are_requests_last: bool,
 }
 
 impl Script {
     /// Starts a simulation.
     pub fn start<M: Machine>(self, actors: Vec<ActorSpec<M>>, network: Network) -> World<M> {
-        let Script { steps, texts, are_requests_last } = self;
+        let Script { steps, texts } = self;
         let hosts =
             actors.iter().map(|actor| Host::new(actor.disk_ns, actor.skew_ns, actor.drift_ppm)).collect();
         let mut trace = Trace::new(actors.iter().map(|actor| actor.actor).collect());
@@ -142,7 +137,6 @@ impl Script {
             effects: Effects::new(texts),
             script: Vec::with_capacity(steps.len()),
             casting: None,
-            are_requests_last,
             by_hand: None,
             trace,
             journal: Journal::default(),
@@ -208,7 +202,8 @@ impl<M: Machine> World<M> {
     /// Adds a step to the script, after those due at the same time.
     fn plan(&mut self, at_ns: u64, step: Step) {
         let due = Due::Script { step: self.script.len() as u32 };
-        if self.are_requests_last && matches!(step, Step::Ask(..) | Step::AskRole(..)) {
+        // Requests come last, so that a client reads an answer before it sends its next request.
+        if matches!(step, Step::Ask(..) | Step::AskRole(..)) {
             self.queue.push_last(at_ns, due);
         } else {
             self.queue.push(at_ns, due);
@@ -233,7 +228,6 @@ impl<M: Machine> World<M> {
         &self.trace
     }
 
-    #[doc(hidden)]
     pub const fn trace_mut(&mut self) -> &mut Trace {
         &mut self.trace
     }
@@ -251,7 +245,6 @@ impl<M: Machine> World<M> {
     }
 
     /// Like [`run_with`](Self::run_with), but also returns the journal.
-    #[doc(hidden)]
     pub async fn run_paced(mut self, until_ns: u64, pace: &Pace) -> (Trace, Journal) {
         /// The number of events to run between yield points.
         const EVENTS: usize = 1_000;
@@ -441,7 +434,6 @@ impl<M: Machine> World<M> {
         }
     }
 
-    #[doc(hidden)]
     pub fn note(&mut self, actor: ActorAt, what: EventKind) {
         if let Some(casting) = &mut self.casting
             && let Actor::Node(id) = self.trace.actor(actor)
@@ -566,7 +558,7 @@ impl<M: Machine> World<M> {
             &Sight { states: self.hosts.iter().map(|host| host.state).collect(), cuts: self.cut_links() };
         self.by_hand = (sight.runs(to) && sight.is_cut(told, to)).then_some((told, to));
         self.with(told, |machine, effects| {
-            machine.on_notice(Notice::Promotion { group, to, sight }, effects);
+            machine.on_promotion(group, to, sight, effects);
         });
         self.by_hand = None;
     }
@@ -618,7 +610,7 @@ impl<M: Machine> World<M> {
                 self.at(node(*id), |world, actor| world.hosts[actor.at()].extra_disk_ns = *ns);
             }
             Fault::Lag(id, ns) => self.at(node(*id), |world, actor| {
-                world.with(actor, |machine, effects| machine.on_notice(Notice::Lag(*ns), effects));
+                world.with(actor, |machine, effects| machine.on_order(Order::Lag(*ns), effects));
             }),
             Fault::SlowLink(from, to, ns) => {
                 self.links(from, to, false, |network, from, to| network.set_extra(from, to, *ns));

@@ -57,27 +57,6 @@ pub(super) fn settle_unnamed(file: &mut ConfigFile) {
 }
 
 impl ConfigFile {
-    /// Drops the lines that are overridden by `later`, a file pasted after this one. A new version of the same file overrides them
-    /// all.
-    pub fn drop_lines_replaced_by(&mut self, later: &ConfigFile) {
-        if self.chosen.system() == later.chosen.system() {
-            let names = later.names();
-            let is_replaced = self.is_replaced_by(&names) || self.starts_servers() && later.starts_servers();
-            // A text that asked for one file has now got it.
-            let is_answered = |line: &ConfigLine| {
-                let is_for_sentinel = names.contains(&"sentinel_monitor");
-                line.name == "file"
-                    && !later.starts_servers()
-                    && line.value.contains("sentinel") == is_for_sentinel
-            };
-            if distinct(self.lines.iter().filter(|it| is_answered(it)).map(|it| it.value.as_str())).len() == 1
-            {
-                self.lines.retain(|line| !is_answered(line));
-            }
-            self.lines.retain(|line| !is_replaced && names.binary_search(&line.name.as_str()).is_err());
-        }
-    }
-
     fn starts_servers(&self) -> bool {
         self.lines.iter().any(|line| line.name == "servers" && line.note.is_empty())
     }

@@ -195,7 +195,6 @@ impl ConfigFile {
     }
 
     /// A warning if no line is a setting that we simulate. That doesn't mean that the servers have their defaults.
-    #[doc(hidden)]
     pub fn nothing_recognised(&self) -> Option<&'static str> {
         let is_known = |line: &ConfigLine| matches!(line.effect, LineEffect::Used | LineEffect::Default);
         (!self.lines.iter().any(is_known))

@@ -294,13 +294,12 @@ fn a_second_file_adds_to_the_first_but_a_new_version_replaces_it() {
     let first =
         read("postgresql", "wal_level = replica\nport = 5432\nmax_connections = 9\nsynchronous_commit = off");
     let after = |text| {
-        let file = ConfigFile::read_after(core::slice::from_ref(&first), text, &first.chosen, NODES);
-        let mut first = first.clone();
-        first.drop_lines_replaced_by(&file);
-        (file.chosen.write_settings(), first.lines.len())
+        ConfigFile::read_after(core::slice::from_ref(&first), text, &first.chosen, NODES)
+            .chosen
+            .write_settings()
     };
-    assert_eq!(after("max_connections = 500\nwal_writer_delay = 1s"), ("sc.off_wwd.1000ms".into(), 3));
-    assert_eq!(after("wal_level = replica\nport = 5432\nmax_connections = 9"), ("none".into(), 0));
+    assert_eq!(after("max_connections = 500\nwal_writer_delay = 1s"), "sc.off_wwd.1000ms");
+    assert_eq!(after("wal_level = replica\nport = 5432\nmax_connections = 9"), "none");
 }
 
 fn report(system: &str, text: &str) -> ConfigReport {

@@ -46,7 +46,7 @@ pub(super) const RECORDS: [Record; 13] = [
 pub static MULTI_LEADER: &[&System] = column!(RECORDS.system);
 
 /// The two edits from the `two-leaders` example, run on Cassandra with one replica in each data centre.
-pub const CASSANDRA_IN_TWO_DCS: &str = "v=1&s=crash-modes&modes=1&model=5&sys=cassandra&nodes=d1.r1.n1_d2.r2.n2&names=d1.Paris_d2.New-20York_c1.Ann_c2.Ben&rf=d1.1_d2.1&wl=one&link=all.const.2ms_n1.n2.const.40ms&until=110ms&at=end&do=9.put.title.Bar.c2.n2_13.put.title.Foo.c1.n1";
+pub const CASSANDRA_IN_TWO_DCS: &str = "v=2&s=crash-modes&modes=1&sys=cassandra&nodes=d1.r1.n1_d2.r2.n2&names=d1.Paris_d2.New-20York_c1.Ann_c2.Ben&rf=d1.1_d2.1&wl=one&link=all.const.2ms_n1.n2.const.40ms&until=110ms&at=end&do=9.put.title.Bar.c2.n2_13.put.title.Foo.c1.n1";
 
 /// The manual of a system with several leaders. `None` for all other systems.
 pub fn multi_leader_manual(system: &System) -> Option<&'static Manual> {

@@ -10,8 +10,7 @@ use super::{
 use crate::{
     consistency::Guarantee,
     scenario::{
-        AuthorsHeadline, Code, Expect, Expectation, Expected, NoteSubject, Problem, Text, Threshold, Trouble,
-        text::is_control,
+        AuthorsHeadline, Code, Expectation, Expected, NoteSubject, Problem, Text, Trouble, text::is_control,
     },
     util::{ClientId, Named, NodeId, OrderBy, limit},
 };
@@ -141,7 +140,7 @@ pub(in crate::scenario) fn write_labels(labels: Vec<(usize, String)>) -> String 
 }
 
 /// Reads items such as `no.lost-write`, `2.yes.linearizable`, `yes.read.x.1` and `yes.read.x`.
-pub(in crate::scenario) fn read_expectations(value: &str) -> Result<Vec<Expect>, Problem> {
+pub(in crate::scenario) fn read_expectations(value: &str) -> Result<Vec<Expectation>, Problem> {
     let troubles = Trouble::words().into_iter().map(|(word, it)| (word, Some(Expected::Incident(it))));
     let rules = Guarantee::all().map(|rule| (rule.name(), Some(Expected::Holds(rule))));
     let subjects: Vec<_> = troubles.chain(rules).chain([("read", None)]).collect();
@@ -153,23 +152,20 @@ pub(in crate::scenario) fn read_expectations(value: &str) -> Result<Vec<Expect>,
             atoms.read(("yes or no", "no.lost-write"), |it| one_of(it, &[("yes", true), ("no", false)]))?;
         if MEASUREMENTS.iter().any(|(word, _)| atoms.peek() == Some(word)) {
             let measurement = atoms.read(("", ""), |it| one_of(it, &MEASUREMENTS))?(atoms)?;
-            return Ok(Expect::Number(Threshold { measurement, is_reached: happens, setup }));
+            return Ok(Expectation { subject: Expected::Number(measurement), happens, setup });
         }
         let subject = match atoms.read(("a result", "lost-write"), |it| one_of(it, &subjects))? {
             Some(subject) => subject.clone(),
             None => Expected::LastRead(atoms.read(("a key", "x"), text)?, atoms.read_next(text)?),
         };
-        Ok(Expect::Result(Expectation { subject, happens, setup }))
+        Ok(Expectation { subject, happens, setup })
     })
 }
 
-pub(in crate::scenario) fn write_expectations(expectations: Vec<Expect>) -> String {
-    joined(expectations.into_iter().map(|expect| {
-        let setup = expect.setup().map_or_else(String::new, |number| format!("{number}."));
-        let (happens, subject) = match expect {
-            Expect::Result(it) => (it.happens, write_subject(it.subject)),
-            Expect::Number(it) => (it.is_reached, write_measurement(it.measurement)),
-        };
+pub(in crate::scenario) fn write_expectations(expectations: Vec<Expectation>) -> String {
+    joined(expectations.into_iter().map(|Expectation { subject, happens, setup }| {
+        let setup = setup.map_or_else(String::new, |number| format!("{number}."));
+        let subject = write_subject(subject);
         format!("{setup}{}.{subject}", if happens { "yes" } else { "no" })
     }))
 }
@@ -178,6 +174,7 @@ fn write_subject(subject: Expected) -> String {
     match subject {
         Expected::Incident(trouble) => trouble.id().into(),
         Expected::Holds(rule) => rule.name().into(),
+        Expected::Number(measurement) => write_measurement(measurement),
         Expected::LastRead(key, None) => format!("read.{}", key.escaped()),
         Expected::LastRead(key, Some(value)) => format!("read.{}.{}", key.escaped(), value.escaped()),
     }

@@ -32,7 +32,6 @@ const USUAL_PARTITIONS: u32 = 24;
 
 impl Scenario {
     /// For the settings whose default a plot replaces or prints: whether this one has its default. `None` for other settings.
-    #[doc(hidden)]
     pub fn has_plot_default(&self, key: &str) -> Option<bool> {
         Some(match key {
             "cap" => self.load.capacity == LoadOptions::START.capacity,
@@ -49,20 +48,17 @@ impl Scenario {
     }
 
     /// True if the author has chosen one of those settings, even with its default value.
-    #[doc(hidden)]
     pub fn is_given(&self, key: &str) -> bool {
         self.has_plot_default(key) != Some(true) || self.states(key)
     }
 
     /// The scenario with one more line for a setting, as if its author had typed it.
-    #[doc(hidden)]
     pub fn giving(&self, key: &str, value: &str) -> Option<Scenario> {
         let next = self.with_edit(&Edit::set(key, value)).ok()?;
         Some(if next.is_given(key) { next } else { next.stating(Mention::shared(key)) })
     }
 
     /// The fields that a text with a plot gets, unless it has a line for them. The fixed scenes have other defaults.
-    #[doc(hidden)]
     pub fn plot_fields(&self) -> Vec<(&'static str, String)> {
         let fields: &[(&str, &str)] = match self.plot_pane() {
             Some(Pane::Load) if self.has_system() => return self.traffic_of_system(),
@@ -90,7 +86,10 @@ impl Scenario {
         let end = |at_ns: u64, verb: &Verb| at_ns + if let Verb::Pause(_, Some(ns)) = verb { *ns } else { 0 };
         let script = self.experiment.script.iter().map(|line| end(line.at_ns, &line.verb));
         let plot = self.plot.iter().map(|line| line.end_ns().unwrap_or(line.at_ns()));
-        let expected = self.measurements.iter().map(|(_, it)| it.measurement.after_ns());
+        let expected = self.expectations().iter().filter_map(|expectation| match expectation.subject {
+            crate::scenario::Expected::Number(measurement) => Some(measurement.after_ns()),
+            _ => None,
+        });
         (script.chain(plot).chain(expected).max().unwrap_or(0) + RUNS_ON_NS).min(limit::SIM_NS)
     }
 
@@ -108,7 +107,6 @@ impl Scenario {
     }
 
     /// The number of partitions at the start.
-    #[doc(hidden)]
     pub fn plot_partitions(&self) -> u32 {
         let nodes = self.now.nodes().len() as u32;
         match () {
@@ -122,21 +120,18 @@ impl Scenario {
     }
 
     /// True if a node joins or leaves.
-    #[doc(hidden)]
     pub fn changes_members(&self) -> bool {
         self.experiment.script.iter().any(|line| matches!(line.verb, Verb::Add(_) | Verb::Remove(_)))
     }
 
     /// `None` if the plot has no new keys.
-    #[doc(hidden)]
     pub fn new_keys(&self) -> Option<NewKeys> {
         let is_about_them =
             |line: &PlotLine| matches!(&line.action, Action::Gets(it) if it.keys == Keyspace::New);
-        self.added.new_keys.or(self.plot.iter().any(is_about_them).then_some(NewKeys::AutoIncrement))
+        self.new_keys.or(self.plot.iter().any(is_about_them).then_some(NewKeys::AutoIncrement))
     }
 
     /// True if each partition has a range of keys. New keys imply that, unless the author or a system without leaders hashes them.
-    #[doc(hidden)]
     pub fn has_sorted_keys(&self) -> bool {
         let is_hashed = self.has_system() && !self.experiment.traits().has_leader;
         self.now.scheme() == SchemeKind::Range

@@ -32,7 +32,6 @@ fn refuse_if(is_wrong: bool, key: &'static str, message: &str, allowed: &'static
 
 impl Scenario {
     /// `None` if every setup can run, and without a plot.
-    #[doc(hidden)]
     pub fn plot_flaw(&self) -> Option<Flaw> {
         let pane = self.plot_pane()?;
         (0..self.setup_count()).find_map(|at| self.only_setup(at).check_plot(pane).err())

@@ -4,13 +4,12 @@
 //! doesn't list, so a scenario with a plot ignores the settings of the fixed scenes, such as `surge`.
 
 mod defaults;
-mod expected;
 mod flaw;
+mod measurement;
 
 pub use defaults::PLOT_SETTINGS;
-pub(super) use expected::Measurements;
-pub use expected::{Expect, Measurement, Threshold};
 pub use flaw::Flaw;
+pub use measurement::Measurement;
 
 use super::{Edit, Pane, Scenario, Text, grammar};
 use crate::scenario::key;
@@ -133,13 +132,11 @@ impl PlotLine {
 impl Scenario {
     /// Accounts come first, then the lines with a time in its order, and then those with a moment. Flows come
     /// before the other lines of their time.
-    #[doc(hidden)]
     pub fn plot(&self) -> &[PlotLine] {
         &self.plot
     }
 
     /// The view that tells the plot. `None` if there is no plot.
-    #[doc(hidden)]
     pub fn plot_pane(&self) -> Option<Pane> {
         let has = |pane: &Pane| self.plot.iter().any(|line| line.pane() == Some(*pane));
         (!self.plot.is_empty())
@@ -147,13 +144,11 @@ impl Scenario {
     }
 
     /// False without a plot, and while the reader looks at another view.
-    #[doc(hidden)]
     pub fn shows_plot(&self) -> bool {
         self.plot_pane().is_some_and(|pane| self.shows(pane))
     }
 
     /// The edit that changes the lines of the plot.
-    #[doc(hidden)]
     pub fn plot_edit(&self, change: impl FnOnce(&mut Vec<PlotLine>)) -> Edit {
         let mut lines = self.plot.clone();
         change(&mut lines);
@@ -161,7 +156,6 @@ impl Scenario {
     }
 
     /// The name of a member, or of a node that joins.
-    #[doc(hidden)]
     pub fn node_name(&self, id: NodeId) -> String {
         let named = self.plot.iter().find_map(|line| match &line.action {
             Action::Named(node, name) if *node == id && !self.now.has(id) => Some(name.as_str().into()),

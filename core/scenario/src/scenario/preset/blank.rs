@@ -29,7 +29,7 @@ pub(in crate::scenario) static ALL: &[Example] = &[
         "One leader",
         "Followers copy it, and one takes over.",
         &[Pane::Time],
-        "nodes=3&repl=leader&show=time&model=3&link=all.const.4ms&disk=all.2ms&beat=4ms&detect=timeout.15ms&timeout=80ms&until=100ms",
+        "nodes=3&repl=leader&show=time&link=all.const.4ms&disk=all.2ms&beat=4ms&detect=timeout.15ms&timeout=80ms&until=100ms",
     ),
     blank(
         "blank-leaders",
@@ -43,7 +43,7 @@ pub(in crate::scenario) static ALL: &[Example] = &[
         "No leader",
         "Reads and writes wait for a quorum.",
         &[Pane::Time, Pane::Quorum],
-        "nodes=3&repl=leaderless&show=time&model=3&coord=client&repair=read&wait=20ms&link=all.const.4ms&disk=all.1ms&until=200ms",
+        "nodes=3&repl=leaderless&show=time&coord=client&repair=read&wait=20ms&link=all.const.4ms&disk=all.1ms&until=200ms",
     ),
     Example {
         naming: Naming::Numbers("S"),
@@ -77,20 +77,20 @@ pub(in crate::scenario) static ALL: &[Example] = &[
         "A hot key",
         "Your traffic, and the load of each node.",
         &[Pane::Load],
-        "nodes=4&rf=1&model=5&plot=0.all.reads.1600_30s.key.hot.reads.400&until=90s&show=load",
+        "nodes=4&rf=1&plot=0.all.reads.1600_30s.key.hot.reads.400&until=90s&show=load",
     ),
     blank(
         "blank-move",
         "A move",
         "Copy a table while clients write.",
         &[Pane::Moving],
-        "model=5&plot=0.all.writes.6000_0.copy.orders.Old.New&until=60s&show=moving&size=12288&verify=never",
+        "plot=0.all.writes.6000_0.copy.orders.Old.New&until=60s&show=moving&size=12288&verify=never",
     ),
     blank(
         "blank-payment",
         "A payment",
         "Two accounts on two partitions.",
         &[Pane::Commit],
-        "model=5&plot=0.account.Mia.300.East_0.account.Raj.40.West_0.pay.Mia.Raj.120&until=60s&show=commit&commit=two-phase",
+        "plot=0.account.Mia.300.East_0.account.Raj.40.West_0.pay.Mia.Raj.120&until=60s&show=commit&commit=two-phase",
     ),
 ];

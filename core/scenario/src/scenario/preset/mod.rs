@@ -1,6 +1,6 @@
 //! The ready-made examples. Each is a text in `cases/examples`, and `catalogue` has it as an address.
 //!
-//! Never change the scenario of a released example: shared links start from it, and `v=1` promises that they keep their meaning.
+//! Never change the scenario of a released example: shared links start from it.
 
 pub(super) mod blank;
 #[rustfmt::skip]
@@ -188,7 +188,7 @@ mod tests {
             assert_eq!(parsed.problems, vec![], "{}", preset.id);
             assert_eq!(parsed.scenario.check(), Ok(()), "{}", preset.id);
             let address = parsed.scenario.address();
-            assert_eq!(address, format!("v=1&s={}", preset.id));
+            assert_eq!(address, format!("v=2&s={}", preset.id));
             assert_eq!(parse(&address).scenario, parsed.scenario);
         }
     }

@@ -568,18 +568,6 @@ const RUN: &[Setting] = &[
         field: plain!(Scenario.experiment.is_sharded: Listed(Switch, &[("off", "one group for all keys"), ("on", "a group per partition")])),
     },
     Setting {
-        key: key::MODEL,
-        names: &["behaviour"],
-        label: "Behaviour",
-        help: "Version 2 has clients that act like database drivers, retries that take effect once, and followers that need time to apply their log. Version 3 corrects a rare mistake with snapshots. In version 4, real systems act as their servers did in our lab. In version 5, hot spots follow the replication and feel pauses, and causal sessions span partitions. An address without it has version 1. A text has 3, or 5 with a real system.",
-        default: "1",
-        group: "Run",
-        field: plain!(Scenario.experiment.behaviour: Listed(
-            Word::new(),
-            &[("1", "version 1, as in old links"), ("2", "version 2"), ("3", "version 3"), ("4", "version 4"), ("5", "version 5")],
-        )),
-    },
-    Setting {
         key: key::LINK,
         names: &["latency", "network latency", "network delay", "delay", "link latency", "message delay"],
         label: "One-way latency",
@@ -645,7 +633,7 @@ const RUN: &[Setting] = &[
         key: key::APPLY,
         names: &["apply time"],
         label: "Time to apply",
-        help: "How long a follower needs to apply one log entry, on all nodes and on single ones: `all.100us_n2.20ms`. Reads see only what is applied. The timeline uses it only from `model=2` on.",
+        help: "How long a follower needs to apply one log entry, on all nodes and on single ones: `all.100us_n2.20ms`. Reads see only what is applied.",
         default: "all.100us",
         group: "Network and disks",
         field: &Shown(
@@ -716,7 +704,7 @@ const RUN: &[Setting] = &[
         help: "Which of several followers with the same data is promoted. Real systems leave that to chance.",
         default: "1",
         group: "Network and disks",
-        field: plain!(Scenario.experiment.added.tie: Count(1..=9)),
+        field: plain!(Scenario.experiment.tie: Count(1..=9)),
     },
     Setting {
         key: key::PHASE,
@@ -725,7 +713,7 @@ const RUN: &[Setting] = &[
         help: "When a real system first checks its leader, in percent of the time between two checks. It also draws MongoDB’s timeouts again.",
         default: "50",
         group: "Network and disks",
-        field: plain!(Scenario.experiment.added.phase: Count(1..=99)),
+        field: plain!(Scenario.experiment.phase: Count(1..=99)),
     },
     Setting {
         key: key::ELECTED_MASTER,
@@ -734,7 +722,7 @@ const RUN: &[Setting] = &[
         help: "Whether the nodes of Elasticsearch elect their master, or it has a machine of its own that never fails. They elect it in a text that has no event for it, no handover and no change of members.",
         default: "off",
         group: "Network and disks",
-        field: plain!(Scenario.experiment.added.is_master_elected: Listed(Switch, &[("off", "a machine of its own"), ("on", "elected by the nodes")])),
+        field: plain!(Scenario.experiment.is_master_elected: Listed(Switch, &[("off", "a machine of its own"), ("on", "elected by the nodes")])),
     },
     Setting {
         key: key::CLIENTS,
@@ -772,7 +760,7 @@ const RUN: &[Setting] = &[
         group: "Run",
         field: &Grammar {
             read: |scenario: &mut Scenario, value, _| {
-                *scenario.experiment.script = verb::read_script(value)?;
+                scenario.experiment.script = verb::read_script(value)?;
                 Ok(())
             },
             write: |scenario| verb::write_script(&scenario.experiment.script),
@@ -794,7 +782,7 @@ const RUN: &[Setting] = &[
         help: "The keys of a line such as `new keys get 2400 writes/s`. Unless `partitioning` says otherwise, they are sorted into ranges.",
         default: "auto",
         group: "Own cases",
-        field: plain!(Scenario.added.new_keys: Listed(Or("auto", Word::new()), &[
+        field: plain!(Scenario.new_keys: Listed(Or("auto", Word::new()), &[
             ("auto", "growing ids"), ("auto-increment", "auto-increment ids"), ("timestamp", "timestamps"), ("random", "random ids"),
         ])),
     },
@@ -909,7 +897,7 @@ const RUN: &[Setting] = &[
         help: "`on` draws single keys instead of the ring or the racks. `auto` does so if keys are named, or if the scenario is only about partitioning.",
         default: "auto",
         group: "Keys",
-        field: plain!(Scenario.added.key_picture: Word::new()),
+        field: plain!(Scenario.key_picture: Word::new()),
     },
     Setting {
         key: key::SHOW,
@@ -1604,7 +1592,7 @@ const VIEWS: &[Setting] = &[
         help: "It replaces our sentences in widgets and pictures, and `none` leaves them out. It is spelled like the title.",
         default: "auto",
         group: "Page",
-        field: plain!(Scenario.added.headline: Custom(narration::read_headline, narration::write_headline)),
+        field: plain!(Scenario.headline: Custom(narration::read_headline, narration::write_headline)),
     },
     Setting {
         key: key::NOTES,
@@ -1613,7 +1601,7 @@ const VIEWS: &[Setting] = &[
         help: "Your words at a node or a client: `n3.Backups_c1.Ann`. A text has a line such as `note West: Backups` for each.",
         default: "none",
         group: "Page",
-        field: plain!(Scenario.added.notes: Custom(narration::read_notes, narration::write_notes)),
+        field: plain!(Scenario.notes: Custom(narration::read_notes, narration::write_notes)),
     },
     Setting {
         key: key::SAY,
@@ -1652,7 +1640,7 @@ const VIEWS: &[Setting] = &[
         help: "On if a line of the text says more than we can run. Expectations then get “can’t tell”. A text fills this in by itself.",
         default: "off",
         group: "Page",
-        field: plain!(Scenario.added.is_read_loosely: Switch),
+        field: plain!(Scenario.is_read_loosely: Switch),
     },
     Setting {
         key: key::TIMES,
@@ -1661,7 +1649,7 @@ const VIEWS: &[Setting] = &[
         help: "`off` leaves the times out of the story and the stage. A text whose steps have no times fills this in by itself.",
         default: "on",
         group: "Page",
-        field: plain!(Scenario.added.shows_times: Switch),
+        field: plain!(Scenario.shows_times: Switch),
     },
     Setting {
         key: key::LABELS,
@@ -1679,11 +1667,7 @@ const VIEWS: &[Setting] = &[
         help: "The page says whether each is met. One may start with the number of a setup: `no.lost-write_2.yes.linearizable_yes.read.x.1`.",
         default: "none",
         group: "Page",
-        field: &Plain {
-            kind: Custom(narration::read_expectations, narration::write_expectations),
-            get: Scenario::expected,
-            set: Scenario::set_expected,
-        },
+        field: plain!(Scenario.narration.expectations: Custom(narration::read_expectations, narration::write_expectations)),
     },
     Setting {
         key: key::SYMPTOM,
@@ -1692,7 +1676,7 @@ const VIEWS: &[Setting] = &[
         help: "Asks what can go wrong with the setup. `all` shows the list, and a symptom such as `old-read` opens its row. In a text, `what can go wrong?` means `all`.",
         default: "none",
         group: "Page",
-        field: plain!(Scenario.added.wanted: Custom(asking::read_wanted, asking::write_wanted)),
+        field: plain!(Scenario.wanted: Custom(asking::read_wanted, asking::write_wanted)),
     },
     Setting {
         key: key::NEVER,
@@ -1701,7 +1685,7 @@ const VIEWS: &[Setting] = &[
         help: "No story may show these, each within its budget of failures: `lost-write.one-failure_old-read`. In a text, each is a line `expect never`.",
         default: "none",
         group: "Page",
-        field: plain!(Scenario.added.nevers: Custom(asking::read_nevers, asking::write_nevers)),
+        field: plain!(Scenario.nevers: Custom(asking::read_nevers, asking::write_nevers)),
     },
     Setting {
         key: key::CHALLENGE,

@@ -220,9 +220,7 @@ pub(super) fn assumed(story: &Story) -> Vec<String> {
             format!("a copy runs at {} MB/s", options.move_mb_per_s),
         ),
         (
-            keys.contains(&Keyspace::New)
-                && scenario.added().new_keys.is_none()
-                && scenario.has_sorted_keys(),
+            keys.contains(&Keyspace::New) && scenario.new_keys.is_none() && scenario.has_sorted_keys(),
             "new keys are auto-increment ids".into(),
         ),
         (

@@ -39,17 +39,17 @@ fn many_copies_are_piles_with_a_count() {
 #[test]
 fn requests_fail_only_if_too_many_copies_are_down() {
     let verdicts = [text::GETS_NEW_VALUE, text::READ_FAILS, text::WRITE_FAILS];
-    let of = |rest: &str| verdicts.map(|words| count(&svg(&format!("v=1&s=five&{rest}")), words));
+    let of = |rest: &str| verdicts.map(|words| count(&svg(&format!("v=2&s=five&{rest}")), words));
     assert_eq!(of("down=n1-n2"), [1, 0, 0]);
     assert_eq!(of("down=n1-n2-n3"), [0, 1, 1]);
     assert_eq!(of("down=n4&w=5&r=1"), [1, 0, 1]);
-    assert_eq!(svg("v=1&s=five&down=n1-n2").matches("stroke-dasharray").count(), 2);
+    assert_eq!(svg("v=2&s=five&down=n1-n2").matches("stroke-dasharray").count(), 2);
 }
 
 #[test]
 fn a_sloppy_quorum_is_not_promised_the_new_value() {
     assert_eq!(
-        [text::GETS_NEW_VALUE, text::MAYBE_STALE].map(|words| count(&svg("v=1&s=sloppy"), words)),
+        [text::GETS_NEW_VALUE, text::MAYBE_STALE].map(|words| count(&svg("v=2&s=sloppy"), words)),
         [0, 1]
     );
 }

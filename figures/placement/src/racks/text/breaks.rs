@@ -129,7 +129,7 @@ mod tests {
     use quorate_model::{results::Run, scenario::parse};
 
     fn run(fields: &str) -> Run {
-        Run::new(parse(&format!("v=1&s=your-racks&{fields}")).scenario)
+        Run::new(parse(&format!("v=2&s=your-racks&{fields}")).scenario)
     }
 
     #[test]
@@ -146,7 +146,7 @@ mod tests {
     #[test]
     fn only_systems_with_quorums_are_judged_by_overlap() {
         let answer = |address: &str| {
-            let run = Run::new(parse(&format!("v=1&s={address}")).scenario);
+            let run = Run::new(parse(&format!("v=2&s={address}")).scenario);
             meeting(run.racks().unwrap()).unwrap_or_default().join(" ")
         };
         assert_eq!(answer("hdfs-racks"), "");

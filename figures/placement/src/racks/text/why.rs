@@ -237,14 +237,14 @@ mod tests {
         for (place, condition) in
             [("kraft", "With broker.rack set"), ("awareness", "With allocation awareness on")]
         {
-            let run = Run::new(parse(&format!("v=1&s=kafka-racks&place={place}")).scenario);
+            let run = Run::new(parse(&format!("v=2&s=kafka-racks&place={place}")).scenario);
             assert!(reasons(&run)[0].starts_with(condition), "{:?}", reasons(&run));
         }
     }
 
     #[test]
     fn a_kafka_partition_with_too_few_replicas_keeps_its_leader_and_hides_new_records() {
-        let run = |level: &str| Run::new(parse(&format!("v=1&s=kafka-racks&level={level}")).scenario);
+        let run = |level: &str| Run::new(parse(&format!("v=2&s=kafka-racks&level={level}")).scenario);
         let (all, one) = (run("acks-all"), run("one"));
         let racks = all.racks().unwrap();
         assert!(racks.count(Health::Unavailable) > 0);
@@ -256,7 +256,7 @@ mod tests {
 
     #[test]
     fn two_racks_are_not_enough_for_voters() {
-        let run = |fields: &str| Run::new(parse(&format!("v=1&s={fields}")).scenario);
+        let run = |fields: &str| Run::new(parse(&format!("v=2&s={fields}")).scenario);
         for fields in ["kafka-racks&rf=4", "your-racks&scheme=slots&place=awareness&rf=2&level=one"] {
             let two = run(&format!("{fields}&racks=2&down=none"));
             assert_eq!(headline(&two), "The data survives losing either rack.");
@@ -272,7 +272,7 @@ mod tests {
 
     #[test]
     fn a_restarted_redis_master_must_get_its_role_back() {
-        let run = |edit: &str| Run::new(parse(&format!("v=1&s=redis-cluster&{edit}")).scenario);
+        let run = |edit: &str| Run::new(parse(&format!("v=2&s=redis-cluster&{edit}")).scenario);
         assert_eq!(headline(&run("down0=r1")), "n1 comes back as a replica.");
         assert!(second(&run("down0=r1")).starts_with("Run CLUSTER FAILOVER on n1 before"));
         assert!(second(&run("down=n6&down0=n1-n6")).starts_with("Run CLUSTER FAILOVER on n1 before"));
@@ -284,7 +284,7 @@ mod tests {
 
     #[test]
     fn kafka_caps_its_minimum_at_the_number_of_replicas() {
-        let run = Run::new(parse("v=1&s=kafka-racks&rf=1&down=none").scenario);
+        let run = Run::new(parse("v=2&s=kafka-racks&rf=1&down=none").scenario);
         assert_eq!(headline(&run), "You can’t switch off any broker.");
         assert!(reasons(&run).concat().contains("needs at least 1 copy"));
     }
@@ -292,7 +292,7 @@ mod tests {
     #[test]
     fn only_kafka_counts_its_partitions_from_zero() {
         let third = |address: &str| {
-            let run = Run::new(parse(&format!("v=1&s={address}")).scenario);
+            let run = Run::new(parse(&format!("v=2&s={address}")).scenario);
             let racks = run.racks().unwrap();
             format!("{}: {}", partition(racks, 2), copies_of(racks, 2))
         };

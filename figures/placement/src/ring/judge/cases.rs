@@ -26,7 +26,7 @@ pub(super) fn address(seed: u64) -> String {
     let keys = one_of(random, &[0, 1, 30, 300, 1_200]);
     let node = 1 + random.below(nodes);
     let mut fields =
-        vec![format!("v=1&s=blank-ring&nodes={nodes}&vnodes={tokens}&rf={copies}&hash={hash}&keys={keys}")];
+        vec![format!("v=2&s=blank-ring&nodes={nodes}&vnodes={tokens}&rf={copies}&hash={hash}&keys={keys}")];
     fields.push(match random.below(9) {
         0 | 1 => format!("nodes0={}", (nodes - 1).max(1)),
         2 => format!("nodes0={}", nodes + 1),

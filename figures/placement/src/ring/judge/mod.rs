@@ -50,7 +50,7 @@ fn the_rings_of_all_examples_are_legible_and_true() {
     for preset in preset::all().filter(|preset| preset.views.contains(&Pane::Ring)) {
         // Hashing more keys would take most of the test's time.
         let keys = preset.scenario().keys().count().min(3_000);
-        let run = Run::new(parse(&format!("v=1&s={}&keys={keys}", preset.id)).scenario);
+        let run = Run::new(parse(&format!("v=2&s={}&keys={keys}", preset.id)).scenario);
         if run.modulo().is_none() {
             found.extend(faults(&run, &[SIZES, BOARDS].concat(), preset.id));
             count += 1;
@@ -71,9 +71,9 @@ fn three_hundred_drawn_rings_are_legible_and_true() {
 #[test]
 fn the_picture_of_another_run_is_rejected() {
     let pairs = [
-        ("v=1&s=quarter", "&tokens=n1.90deg_n2.210deg_n3.330deg_n4.170deg"),
-        ("v=1&s=ring&keys=100", "&vnodes=149"),
-        ("v=1&s=four-each&pick=alice", "&rf=2"),
+        ("v=2&s=quarter", "&tokens=n1.90deg_n2.210deg_n3.330deg_n4.170deg"),
+        ("v=2&s=ring&keys=100", "&vnodes=149"),
+        ("v=2&s=four-each&pick=alice", "&rf=2"),
     ];
     for (address, change) in pairs {
         let (run, other) = (run_of(address), run_of(&format!("{address}{change}")));
@@ -87,7 +87,7 @@ fn the_picture_of_another_run_is_rejected() {
 
 #[test]
 fn a_pressed_node_gets_the_slices() {
-    let run = run_of("v=1&s=ring&keys=100");
+    let run = run_of("v=2&s=ring&keys=100");
     let keys = run.generated_keys();
     let truth = truth::Truth::new(&run, &keys);
     for node in run.scenario().now().nodes() {

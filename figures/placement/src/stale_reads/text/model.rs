@@ -67,7 +67,7 @@ mod tests {
     #[test]
     fn every_model_has_a_description() {
         let scenario =
-            parse("v=1&nodes=3&repl=leaderless&show=time&link=all.exp.5ms_n1.n2.const.80ms").scenario;
+            parse("v=2&nodes=3&repl=leaderless&show=time&link=all.exp.5ms_n1.n2.const.80ms").scenario;
         for (_, source) in LatencySource::words() {
             let text = about(source, scenario.experiment());
             assert!(text.ends_with('.') && !text.contains("  "), "{text}");

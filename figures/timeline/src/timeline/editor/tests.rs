@@ -17,7 +17,7 @@ use quorate_model::{
     util::Named,
 };
 
-const CRASH: &str = "v=1&s=crash-modes&modes=1";
+const CRASH: &str = "v=2&s=crash-modes&modes=1";
 
 fn targets(address: &str) -> Vec<(Part, Target)> {
     SequenceView::targets(
@@ -61,7 +61,7 @@ fn chosen(address: &str, part: Part, label: &str) -> String {
 #[test]
 fn every_choice_and_every_arrow_key_is_a_valid_edit() {
     for address in
-        [CRASH, "v=1&s=failed-write", "v=1&s=dc-lost", "v=1&s=blank-leader", "v=1&s=blank-leaderless"]
+        [CRASH, "v=2&s=failed-write", "v=2&s=dc-lost", "v=2&s=blank-leader", "v=2&s=blank-leaderless"]
     {
         let all = targets(address);
         assert!(all.len() > 8, "{address}");
@@ -92,7 +92,7 @@ fn a_crash_moves_in_time_and_to_another_node() {
 
 #[test]
 fn a_split_lists_every_client() {
-    let line = chosen("v=1&s=failed-write", Part::Actor(0, ActorAt(3)), "Cut off n1 with nobody");
+    let line = chosen("v=2&s=failed-write", Part::Actor(0, ActorAt(3)), "Cut off n1 with nobody");
     assert!(
         line.contains(".split.") && ["c1", "c2", "c3"].iter().all(|client| line.contains(client)),
         "{line}"
@@ -101,7 +101,7 @@ fn a_split_lists_every_client() {
 
 #[test]
 fn a_slow_node_only_gets_slower() {
-    assert!(chosen("v=1&s=slow-follower", Part::Actor(0, ActorAt(3)), "Slow").ends_with(".slow.n3.90ms"));
+    assert!(chosen("v=2&s=slow-follower", Part::Actor(0, ActorAt(3)), "Slow").ends_with(".slow.n3.90ms"));
 }
 
 #[test]
@@ -119,7 +119,7 @@ fn a_client_writes_the_next_value_of_its_key() {
 #[test]
 fn a_request_can_be_given_another_key() {
     for (line, after) in [("5.put.x.1", "5.put.seat.1"), ("5.get.x.c2", "5.get.seat.c2")] {
-        let address = format!("v=1&s=blank-leader&do={line}");
+        let address = format!("v=2&s=blank-leader&do={line}");
         let fields = target(&address, Part::Event(0, 0)).fields;
         let key = fields.iter().find(|field| field.label == "Key").expect("a field");
         assert_eq!(last_line(&address, &[(key.read)("seat").expect("a key")]), after);

@@ -19,7 +19,7 @@ const MS: u64 = 1_000_000;
 
 /// The example with three regions, changed so that Oregon misses Ann's write in Virginia, and Ben then reads in Oregon. At
 /// `LOCAL_QUORUM`, his read is stale. The example itself can't show this, because its only client is in Virginia.
-const READER_IN_OREGON: &str = "v=1&s=far-apart&load=none&names=d1.Virginia_d2.Oregon_d3.Ireland_c1.Ann_c2.Ben&link=all.table.aws-2013_c2.n4.const.1ms&ask=digest&do=5.cut.n1-n2-n3.n4-n5-n6_10.put.x.1.c1.n1_150.heal_200.get.x.c2.n4&until=600ms";
+const READER_IN_OREGON: &str = "v=2&s=far-apart&load=none&names=d1.Virginia_d2.Oregon_d3.Ireland_c1.Ann_c2.Ben&link=all.table.aws-2013_c2.n4.const.1ms&ask=digest&do=5.cut.n1-n2-n3.n4-n5-n6_10.put.x.1.c1.n1_150.heal_200.get.x.c2.n4&until=600ms";
 
 fn name(playback: &Playback, id: NodeId) -> String {
     short(&playback.run().scenario().now().name(id))
@@ -86,7 +86,7 @@ fn repair_first(playback: &Playback) -> Option<Choice> {
 /// Suggests `READER_IN_OREGON` if the three-region example is open and unedited.
 fn reader_in_oregon(playback: &Playback) -> Option<Choice> {
     let example = (!playback.is_edited()).then(|| playback.run().scenario().preset().id)?;
-    let fields = READER_IN_OREGON.strip_prefix("v=1&s=")?.strip_prefix(example)?.strip_prefix('&')?;
+    let fields = READER_IN_OREGON.strip_prefix("v=2&s=")?.strip_prefix(example)?.strip_prefix('&')?;
     let edits = fields.split('&').filter_map(|field| field.split_once('='));
     let edits: Vec<Edit> = edits.map(|(key, value)| Edit::set(key, value)).collect();
     Some(Choice::new("Read in Oregon", edits))
@@ -182,7 +182,7 @@ mod tests {
 
     #[test]
     fn a_reader_in_oregon_gets_a_stale_read_only_at_local_quorum() {
-        let example = playback("v=1&s=far-apart");
+        let example = playback("v=2&s=far-apart");
         let Choice { edits, .. } = reader_in_oregon(&example).expect("it is suggested");
         let start = example.run().scenario().clone();
         let suggested =
@@ -201,16 +201,16 @@ mod tests {
 
     #[test]
     fn the_first_suggestion_cures_a_stale_copy() {
-        let example = playback("v=1&s=replace-dead");
+        let example = playback("v=2&s=replace-dead");
         let Choice { edits, .. } = suggestions(&example, example.until_ns()).remove(0);
         let cured = playback(&example.run().scenario().with_edits(&edits).expect("valid edits").params());
         assert_eq!(cured.violations_until(u64::MAX).count(), 0);
-        assert!(repair_first(&cured).is_none() && repair_first(&playback("v=1&s=stale-run")).is_none());
+        assert!(repair_first(&cured).is_none() && repair_first(&playback("v=2&s=stale-run")).is_none());
     }
 
     #[test]
     fn only_a_fast_link_that_carries_data_is_offered_for_slowing() {
-        let is_offered = |example: &str| slow_link(&playback(&format!("v=1&s={example}"))).is_some();
+        let is_offered = |example: &str| slow_link(&playback(&format!("v=2&s={example}"))).is_some();
         assert_eq!(
             ["leader-follower", "slow-follower", "consistent-prefix"].map(is_offered),
             [true, false, false]
@@ -219,7 +219,7 @@ mod tests {
 
     #[test]
     fn a_suggested_crash_names_the_leader_at_that_time() {
-        let example = playback("v=1&s=join&do=100.transfer.p1.n2");
+        let example = playback("v=2&s=join&do=100.transfer.p1.n2");
         let label = other_crash(&example, example.until_ns()).expect("a crash").label;
         assert!(label.starts_with("Crash n1 (the leader) at 65"), "{label}");
     }

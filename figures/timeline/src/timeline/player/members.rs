@@ -61,7 +61,7 @@ mod tests {
             ("hints&do=2.put.x.1", &all[1..2]),
             ("drain&fence=lease.50ms", &[]),
         ] {
-            let scenario = parse(&format!("v=1&s={example}")).scenario;
+            let scenario = parse(&format!("v=2&s={example}")).scenario;
             let choices = member_choices(&scenario, NodeId(2), 30_000_000);
             assert_eq!(choices.iter().map(|choice| &choice.label).collect::<Vec<_>>(), offered, "{example}");
             for Choice { label, edits } in choices {

@@ -305,7 +305,7 @@ mod tests {
     #[test]
     fn faults_and_requests_after_the_fact_are_announced() {
         let script = "2.put.x.1.c1_16.split.n1-c1.n2-n3-c2_72.put.x.2.c1_77.kill.n1_80.put.x.3.c2_96.heal";
-        let playback = playback(&format!("v=1&s=split-brain&modes=1&do={script}&until=197ms"));
+        let playback = playback(&format!("v=2&s=split-brain&modes=1&do={script}&until=197ms"));
         let stories = playback.stories().expect("stories");
         for (ms, start) in [(77, "n1 crashes"), (80, "c2 writes x=3"), (96, "The network heals")] {
             let said = stories.latest(ms * MS);
@@ -316,12 +316,12 @@ mod tests {
     #[test]
     fn modes_with_the_same_ack_rule_have_different_titles() {
         let playback =
-            playback("v=1&nodes=3&repl=leader&show=time&ack2=async&ship=0&ship2=12ms&do=2.put.x.1");
+            playback("v=2&nodes=3&repl=leader&show=time&ack2=async&ship=0&ship2=12ms&do=2.put.x.1");
         assert_ne!(playback.title(0).0, playback.title(1).0);
     }
 
     #[test]
     fn there_is_no_playback_without_the_time_view() {
-        assert!(Playback::new(&Run::new(parse("v=1&s=ring").scenario)).is_none());
+        assert!(Playback::new(&Run::new(parse("v=2&s=ring").scenario)).is_none());
     }
 }

@@ -2,7 +2,7 @@ use super::Playback;
 use quorate_model::{results::Run, scenario::parse};
 
 /// Three writes, then the leader crashes. Compares three modes.
-pub(in crate::timeline) const CRASH: &str = "v=1&s=crash-modes&until=80ms&at=end";
+pub(in crate::timeline) const CRASH: &str = "v=2&s=crash-modes&until=80ms&at=end";
 
 pub(in crate::timeline) fn playback(address: &str) -> Playback {
     let parsed = parse(address);

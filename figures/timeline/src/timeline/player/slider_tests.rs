@@ -5,7 +5,7 @@ use crate::picture::{mark_at, marks};
 use quorate_model::{results::Run, scenario::parse};
 
 fn playback() -> Playback {
-    let playback = Playback::new(&Run::new(parse("v=1&s=crash-modes").scenario));
+    let playback = Playback::new(&Run::new(parse("v=2&s=crash-modes").scenario));
     playback.expect("time").expect("a simulation")
 }
 

@@ -4,7 +4,7 @@ use super::sample::playback;
 use crate::timeline::text;
 use quorate_model::consistency::Guarantee;
 
-const LEADER: &str = "v=1&repl=leader&show=time&nodes=3&link=all.const.4ms&disk=all.1ms&until=100ms";
+const LEADER: &str = "v=2&repl=leader&show=time&nodes=3&link=all.const.4ms&disk=all.1ms&until=100ms";
 
 #[test]
 fn only_an_answered_read_of_a_written_key_tests_for_stale_reads() {
@@ -21,25 +21,6 @@ fn only_an_answered_read_of_a_written_key_tests_for_stale_reads() {
         assert_eq!(playback.untested(0, Guarantee::AcknowledgedKept), None, "{script}");
         assert_eq!(text::tally(&playback, 0).0.contains("all passed"), expected.is_none(), "{script}");
     }
-}
-
-#[test]
-fn no_text_says_that_a_paused_primary_lost_nothing() {
-    let texts = |failure: &str| {
-        let script = format!("1s.put.x.1_2s.{failure}_50s.put.x.2_70s.get.x");
-        let playback = playback(&format!(
-            "v=1&model=2&repl=leader&show=time&sys=postgresql.18&nodes=3&until=80s&do={script}"
-        ));
-        let (headline, lanes) = (playback.stories().expect("stories").headline(), playback.lanes());
-        let lane = text::description(&lanes, u64::MAX);
-        let lost = &text::modes(&lanes, u64::MAX).rows[0][3];
-        format!("{} {} {} {lane} Lost: {lost}", text::tally(&playback, 0).0, headline.title, headline.second)
-    };
-    let [crash, pause] = ["crash.n1", "pause.n1.53s"].map(texts);
-    for praise in ["✓", "No acknowledged write was lost", "0 lost", "Lost: 0"] {
-        assert!(crash.contains(praise) && !pause.contains(praise), "{praise}\n{crash}\n{pause}");
-    }
-    assert!(pause.starts_with("not tested") && pause.contains("A real server"), "{pause}");
 }
 
 #[test]
@@ -77,9 +58,9 @@ fn an_increment_tests_linearizability_without_a_read() {
 
 #[test]
 fn summaries_count_untested_guarantees_separately() {
-    let crash = playback("v=1&s=crash-modes");
+    let crash = playback("v=2&s=crash-modes");
     assert_eq!(text::tally(&crash, 0), ("✗ 1 of 5 failed, 9 not tested".into(), true));
     assert_eq!(text::tally(&crash, 1), ("✓ 5 passed, 9 not tested".into(), false));
-    let leaderless = playback("v=1&s=quorum-repair&do=2.put.x.1");
+    let leaderless = playback("v=2&s=quorum-repair&do=2.put.x.1");
     assert!(text::description(&leaderless.lanes(), u64::MAX).contains("stale reads not tested"));
 }

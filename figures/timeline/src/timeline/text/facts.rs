@@ -30,14 +30,8 @@ pub fn facts(lane: &Lane<'_>, until_ns: u64) -> Vec<Fact> {
     texts.extend(facts.mean_ns.map(|mean_ns| fact(span(mean_ns), "per write", false)));
     let acknowledged = if facts.is_cut_short { "acknowledged so far" } else { "acknowledged" };
     texts.push(fact(format!("{} of {}", facts.acknowledged, facts.writes), acknowledged, false));
-    let is_flawless = facts.lost == 0 && facts.reads.is_none_or(|reads| reads.stale == 0);
-    let is_doubtful = is_flawless && lane.doubts(Guarantee::AcknowledgedKept);
     match facts.reads {
-        _ if is_doubtful => texts.push(fact("lost writes".into(), "not tested", false)),
-        Some(reads)
-            if Untested::of_reads(lane.trace).is_some()
-                || reads.stale == 0 && lane.doubts(Guarantee::FreshReads) =>
-        {
+        Some(_) if Untested::of_reads(lane.trace).is_some() => {
             texts.push(fact("stale reads".into(), "not tested", false));
             texts.extend((facts.lost > 0).then(|| fact(format!("{} lost", facts.lost), "", true)));
         }

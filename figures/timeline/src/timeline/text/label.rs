@@ -5,8 +5,8 @@ use crate::text::{capital, counted, several, short, short_key};
 use quorate_model::{
     metrics::{Holdings, Spans},
     trace::{
-        Actor, ActorAt, Location, Message, MessageAt, Moment, OpAt, OpKind, Operation, Outcome, Role,
-        Running, Standing, StorageKind, TextAt, Topic, Trace, VersionAt,
+        Actor, ActorAt, Location, Message, MessageAt, OpAt, OpKind, Operation, Outcome, TextAt, Topic, Trace,
+        VersionAt,
     },
     util::Unit,
 };
@@ -40,37 +40,6 @@ pub fn data_centre(trace: &Trace, dc: &Location) -> String {
     let is_region = |other: &&Location| matches!(other.unit, Unit::Area(_)) && other.nodes == dc.nodes;
     let region = trace.locations.iter().find(is_region).filter(|region| region.has_own_name());
     capital(&location(region.filter(|_| !dc.has_own_name()).unwrap_or(dc)))
-}
-
-/// An actor and its state: "n3 is a follower, log up to 2", or "client waits for 1 answer".
-pub fn node_state(trace: &Trace, moment: &Moment, at: ActorAt) -> String {
-    let name = actor(trace, at);
-    let Some(state) = moment.actor(at) else { return name };
-    if !matches!(trace.actor(at), Actor::Node(_)) {
-        return match state.waits.len() as u32 {
-            0 => name,
-            waits => format!("{name} waits for {}", several(waits, "answer", "answers")),
-        };
-    }
-    match state.standing {
-        Standing::Outside => return format!("{name} is not in the cluster yet"),
-        Standing::Joining if state.running == Running::On => return format!("{name} is joining"),
-        Standing::Left => return format!("{name} has left the cluster"),
-        _ => {}
-    }
-    let leads = || state.replicas.iter().any(|(_, replica)| matches!(replica.role, Role::Leads { .. }));
-    let role = match state.running {
-        Running::Off => "is down",
-        Running::Paused => "is paused",
-        Running::On if trace.keeps == StorageKind::Versions => "is running",
-        Running::On if leads() => &format!("is the {}", trace.words.leader),
-        Running::On => &format!("is a {}", trace.words.follower),
-    };
-    if trace.keeps == StorageKind::Versions {
-        return format!("{name} {role}");
-    }
-    let log = state.replicas.iter().map(|(_, replica)| replica.log.head()).max().unwrap_or(0);
-    format!("{name} {role}, log up to {}", counted(log))
 }
 
 /// The short label on a message's arrow.

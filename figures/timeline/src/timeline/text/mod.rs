@@ -25,8 +25,8 @@ pub use event::{event, mark};
 pub use facts::{Fact, facts, lane_facts, verdict_and_number};
 pub use guarantee::{broken, rule};
 pub use label::{
-    LINK_DOWN, NETWORK_SPLIT, actor, data_centre, epoch, is_lost, label, node_state, old_copy, operation,
-    operation_name, pair, request_name, version, version_mark, written,
+    LINK_DOWN, NETWORK_SPLIT, actor, data_centre, epoch, is_lost, label, old_copy, operation, operation_name,
+    pair, request_name, version, version_mark, written,
 };
 pub use message::{Note, message, note};
 pub use nodes::nodes;

@@ -27,7 +27,7 @@ mod tests {
 
     #[test]
     fn each_quorum_names_the_data_centre_that_is_gone() {
-        let run = Run::new(parse("v=1&s=dc-lost").scenario);
+        let run = Run::new(parse("v=2&s=dc-lost").scenario);
         let trace = run.simulations().unwrap().all().unwrap()[2].trace();
         let labels = trace.events.iter().filter_map(|event| match event.what {
             EventKind::Short { op, got, need, among } => {

@@ -6,7 +6,6 @@ use crate::{
     timeline::Lane,
 };
 use quorate_model::{
-    consistency::Guarantee,
     scenario::Scenario,
     trace::{Event, EventKind, MessageAt, OpAt},
 };
@@ -75,7 +74,7 @@ pub fn modes(lanes: &[Lane<'_>], until_ns: u64) -> Sheet {
             lane.title.clone(),
             facts.mean_ns.map_or_else(|| "–".into(), span),
             format!("{} of {}", facts.acknowledged, facts.writes),
-            if is_loss_untested(lane, facts.lost) { "not tested".into() } else { counted(facts.lost.into()) },
+            counted(facts.lost.into()),
             span(leaderless_ns(lane, until_ns)),
         ]
     };
@@ -83,11 +82,6 @@ pub fn modes(lanes: &[Lane<'_>], until_ns: u64) -> Sheet {
         heads: &["Mode", "A write takes", "Acknowledged", "Lost", "Without a leader"],
         rows: lanes.iter().map(row).collect(),
     }
-}
-
-/// True if nothing was lost here, but the real system could have lost writes.
-fn is_loss_untested(lane: &Lane<'_>, lost: u32) -> bool {
-    lost == 0 && lane.doubts(Guarantee::AcknowledgedKept)
 }
 
 pub fn modes_exact(lanes: &[Lane<'_>], until_ns: u64) -> Sheet {
@@ -98,7 +92,7 @@ pub fn modes_exact(lanes: &[Lane<'_>], until_ns: u64) -> Sheet {
             facts.mean_ns.map_or_else(String::new, |mean_ns| mean_ns.to_string()),
             facts.writes.to_string(),
             facts.acknowledged.to_string(),
-            if is_loss_untested(lane, facts.lost) { String::new() } else { facts.lost.to_string() },
+            facts.lost.to_string(),
             story::names_of_lost(lane, until_ns).join(" "),
             leaderless_ns(lane, until_ns).to_string(),
         ]

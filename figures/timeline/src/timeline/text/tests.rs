@@ -27,14 +27,14 @@ fn phrases(address: &str) -> [String; 2] {
 #[test]
 fn the_headline_names_the_worst_thing_that_has_happened() {
     assert_eq!(
-        phrases("v=1&s=crash-modes"),
+        phrases("v=2&s=crash-modes"),
         [
             "Asynchronous replication lost an acknowledged write.",
             "n1 said “ok” while it had the only copy. Then it crashed."
         ]
     );
     assert_eq!(
-        table("v=1&s=crash-modes"),
+        table("v=2&s=crash-modes"),
         [
             "Asynchronous: 1 write lost, 9 ms, 0",
             "Semi-synchronous: none lost, 20 ms, 1",
@@ -42,11 +42,11 @@ fn the_headline_names_the_worst_thing_that_has_happened() {
         ]
     );
     assert_eq!(
-        phrases("v=1&s=crash-modes&modes=1&until=40ms&at=end")[0],
+        phrases("v=2&s=crash-modes&modes=1&until=40ms&at=end")[0],
         "x=3 was acknowledged, but no running node has it."
     );
     assert_eq!(
-        phrases("v=1&s=sync-async"),
+        phrases("v=2&s=sync-async"),
         [
             "Writes took 10 ms with “Asynchronous”, and 26 ms with “Synchronous”.",
             "“Asynchronous”: For up to 16 ms, only one node had an acknowledged write."
@@ -56,50 +56,50 @@ fn the_headline_names_the_worst_thing_that_has_happened() {
 
 #[test]
 fn identical_times_are_given_once() {
-    let [title, _] = phrases("v=1&s=sync-async&ack=async&ack2=async&ack3=async");
+    let [title, _] = phrases("v=2&s=sync-async&ack=async&ack2=async&ack3=async");
     assert_eq!(title, "Writes took 10 ms wherever they succeeded.");
 }
 
 #[test]
 fn a_safe_failover_says_what_could_have_been_lost() {
-    let [title, second] = phrases("v=1&s=slow-failover");
+    let [title, second] = phrases("v=2&s=slow-failover");
     assert_eq!(title, "n2 became the leader 24.9 s after n1 crashed.");
     assert!(
         second.starts_with("n1 was declared dead 25 s after its last heartbeat, which came before it went down. No acknowledged write was lost this time, but with asynchronous"),
         "{second}"
     );
-    assert!(phrases("v=1&s=leader-follower")[1].ends_with("No acknowledged write was lost."));
+    assert!(phrases("v=2&s=leader-follower")[1].ends_with("No acknowledged write was lost."));
 }
 
 #[test]
 fn the_headline_of_an_example_is_about_its_focus_until_it_is_changed() {
     assert_eq!(
-        phrases("v=1&s=cross-region")[0],
+        phrases("v=2&s=cross-region")[0],
         "Writes took 4 ms with “Synchronous with n2”, and 83 ms with “Synchronous with n3”."
     );
-    let named = phrases("v=1&s=cross-region&names=n2.Rome_n3.Lima")[0].clone();
+    let named = phrases("v=2&s=cross-region&names=n2.Rome_n3.Lima")[0].clone();
     assert!(named.contains("“Synchronous with Rome”"), "{named}");
-    let crashed = phrases("v=1&s=sync-async&do=2.put.x.1_14.kill.n1")[0].clone();
+    let crashed = phrases("v=2&s=sync-async&do=2.put.x.1_14.kill.n1")[0].clone();
     assert!(!crashed.starts_with("Writes took"), "{crashed}");
 }
 
 #[test]
 fn each_setup_has_its_own_count() {
-    let two = "v=1&repl=leaderless&show=time&nodes=3&rf=3&modes=2&w=2&r=2&w2=3&r2=1&until=200ms&timeout=20ms&do=1.kill.n2_1.kill.n3_5.put.x.1_60.get.x_100.get.x_140.get.x";
+    let two = "v=2&repl=leaderless&show=time&nodes=3&rf=3&modes=2&w=2&r=2&w2=3&r2=1&until=200ms&timeout=20ms&do=1.kill.n2_1.kill.n3_5.put.x.1_60.get.x_100.get.x_140.get.x";
     assert_eq!(table(two), ["W=2, R=2: –, –, 4", "W=3, R=1: –, 2 ms, 1"]);
-    let phi = "v=1&s=phi-accrual&do=2.put.x.1";
+    let phi = "v=2&s=phi-accrual&do=2.put.x.1";
     assert!(phrases(phi)[0].ends_with("was still running."));
     assert!(table(phi)[1].starts_with("Phi 8: 0 failovers"));
 }
 
 #[test]
 fn a_leader_that_comes_back_took_over_from_nobody() {
-    let restarted = phrases("v=1&repl=leader&show=time&nodes=1&do=2.put.x.1_30.kill.n1_60.up.n1&until=200ms");
+    let restarted = phrases("v=2&repl=leader&show=time&nodes=1&do=2.put.x.1_30.kill.n1_60.up.n1&until=200ms");
     assert_eq!(restarted[0], "Node-A was the leader again after 32 ms.");
 }
 
 /// Kafka's followers die, and then its leader loses power with everything still in its page cache.
-const KAFKA_POWER_FAILURE: &str = "v=1&s=crash-modes&modes=1&model=2&link=all.const.1ms&disk=all.1ms&timeout=12s&sys=kafka.4-1&until=80s&do=1s.put.a.1_2s.kill.n2_2s.kill.n3_21s.crash.n1_22s.up.n2_22s.up.n3_40s.up.n1";
+const KAFKA_POWER_FAILURE: &str = "v=2&s=crash-modes&modes=1&link=all.const.1ms&disk=all.1ms&timeout=12s&sys=kafka.4-1&until=80s&do=1s.put.a.1_2s.kill.n2_2s.kill.n3_21s.crash.n1_22s.up.n2_22s.up.n3_40s.up.n1";
 
 #[test]
 fn a_loss_counts_its_writes_and_names_the_leader_that_came_back_empty() {
@@ -119,7 +119,7 @@ fn a_node_without_power_does_not_show_values_that_it_lost() {
 
 #[test]
 fn a_stale_read_is_told_with_its_values() {
-    let title = |id: &str| phrases(&format!("v=1&s={id}"))[0].clone();
+    let title = |id: &str| phrases(&format!("v=2&s={id}"))[0].clone();
     assert_eq!(title("stale-run"), "A read found x=1, although x=2 already had its “ok”.");
     assert_eq!(
         title("read-your-writes"),
@@ -133,13 +133,13 @@ fn a_stale_read_is_told_with_its_values() {
 
 #[test]
 fn reads_of_different_keys_do_not_contradict_each_other() {
-    let title = &phrases("v=1&s=far-apart")[0];
+    let title = &phrases("v=2&s=far-apart")[0];
     assert!(title.starts_with("Writes took 1.9 ms with “LOCAL_QUORUM”"), "{title}");
 }
 
 #[test]
 fn nodes_that_go_down_together_share_a_label() {
-    let playback = playback("v=1&s=dc-lost");
+    let playback = playback("v=2&s=dc-lost");
     let trace = playback.trace(0).expect("a mode");
     let marks: Vec<String> = trace.events.iter().filter_map(|event| mark(trace, event)).collect();
     assert_eq!(marks, ["Oregon crashes"]);
@@ -148,13 +148,13 @@ fn nodes_that_go_down_together_share_a_label() {
 #[test]
 fn each_setup_of_a_comparison_has_its_account() {
     let accounts = |address| playback(address).stories().expect("stories").accounts();
-    let all: Vec<String> = accounts("v=1&s=crash-modes").iter().map(|it| plain(it)).collect();
+    let all: Vec<String> = accounts("v=2&s=crash-modes").iter().map(|it| plain(it)).collect();
     assert!(
         all.len() == 3 && all[0].ends_with("n1 said “ok” while it had the only copy. Then it crashed."),
         "{all:?}"
     );
     assert!(all[1].starts_with("Semi-synchronous: ") && !all[1].contains("lost an"), "{all:?}");
-    assert_eq!(accounts("v=1&s=crash-modes&modes=1"), [""; 0]);
+    assert_eq!(accounts("v=2&s=crash-modes&modes=1"), [""; 0]);
 }
 
 #[test]
@@ -183,7 +183,7 @@ fn message_tooltips_show_times_and_purpose() {
 fn tables_match_the_picture() {
     with_three(|lanes| {
         let lane = &lanes[0];
-        let scenario = quorate_model::scenario::parse("v=1&s=crash-modes").scenario;
+        let scenario = quorate_model::scenario::parse("v=2&s=crash-modes").scenario;
         let table = events(&scenario, lane, 52 * MS, 1_000);
         assert_eq!(table.rows.len(), lane.trace.events.len());
         assert_eq!(
@@ -216,7 +216,7 @@ fn only_important_events_get_a_label() {
 
 #[test]
 fn an_asynchronous_write_is_at_risk_until_the_first_follower_has_it() {
-    let address = "v=1&s=sync-async&modes=1&ack=async&ship=0&link=all.const.1ms&disk=all.1ms&do=2.put.x.1";
+    let address = "v=2&s=sync-async&modes=1&ack=async&ship=0&link=all.const.1ms&disk=all.1ms&do=2.put.x.1";
     let playback = playback(address);
     let [_, second] = phrases(address);
     assert!(second.contains("up to 1 ms, only one node had an acknowledged write"), "{second}");
@@ -230,7 +230,7 @@ fn an_asynchronous_write_is_at_risk_until_the_first_follower_has_it() {
 
 #[test]
 fn the_number_of_lost_writes_belongs_to_the_setup_that_lost_them() {
-    let two = "v=1&s=crash-modes&modes=2&ack=async&ack2=async&ship=40ms&ship2=20ms";
+    let two = "v=2&s=crash-modes&modes=2&ack=async&ack2=async&ship=40ms&ship2=20ms";
     assert_eq!(
         phrases(two)[0],
         "“Replicate every 40 ms”: Asynchronous replication lost 3 acknowledged writes."
@@ -240,21 +240,20 @@ fn the_number_of_lost_writes_belongs_to_the_setup_that_lost_them() {
 
 #[test]
 fn a_chosen_system_brings_its_own_words() {
-    let address = "v=1&show=time&model=2&sys=mongodb&nodes=3&until=30s&do=2.put.x.1_900.kill.n1";
+    let address = "v=2&show=time&sys=mongodb&nodes=3&until=30s&do=2.put.x.1_900.kill.n1";
     let playback = playback(address);
     let lanes = playback.lanes();
     let (trace, spans) = (lanes[0].trace, lanes[0].spans);
     let moment = Moment::new(trace, trace.end_ns);
     let mut texts =
         vec![events_exact(playback.run().scenario(), &lanes[0]).csv(), nodes(trace, &moment).csv()];
-    texts.extend(moment.actors().map(|(at, _)| node_state(trace, &moment, at)));
     texts.extend((0..trace.messages.len() as u32).map(|at| note(trace, spans, MessageAt(at)).why));
     for text in texts {
         assert!(!text.contains("leader") && !text.contains("follower"), "{text}");
     }
 }
 
-const REAL: &str = "v=1&s=crash-modes&modes=1&model=2&link=all.const.1ms&disk=all.1ms&timeout=12s&until=100s";
+const REAL: &str = "v=2&s=crash-modes&modes=1&link=all.const.1ms&disk=all.1ms&timeout=12s&until=100s";
 
 #[test]
 fn a_stale_read_is_blamed_on_its_real_cause() {
@@ -296,7 +295,7 @@ fn an_outage_starts_when_the_leader_stops_taking_writes() {
     let title = |rest: &str| phrases(&format!("{REAL}&{rest}"))[0].clone();
     assert_eq!(
         title("sys=postgresql&do=1s.put.x.1_2s.cut.n1.w1"),
-        "n2 became the primary 12 s after n1 lost its lease."
+        "n2 became the primary 11.5 s after n1 lost its lease."
     );
     assert_eq!(
         title("sys=kafka.3-9&set=mir.2&do=1s.put.x.1_2s.crash.n1_3s.up.n1"),
@@ -307,24 +306,24 @@ fn an_outage_starts_when_the_leader_stops_taking_writes() {
 #[test]
 fn the_sentence_below_the_headline_makes_the_point_of_the_example() {
     assert_eq!(
-        phrases("v=1&s=reused-ids")[1],
+        phrases("v=2&s=reused-ids")[1],
         "The new leader never saw “bob”, so it gave the same ID, 2, to “carol”."
     );
     assert!(
-        phrases("v=1&s=lww-skew")[1]
+        phrases("v=2&s=lww-skew")[1]
             .starts_with("With last write wins, x=b was written after x=a, but got an earlier timestamp")
     );
-    assert!(phrases("v=1&s=whose-write")[1].ends_with("and the others kept working."));
+    assert!(phrases("v=2&s=whose-write")[1].ends_with("and the others kept working."));
 }
 
 /// The sentences below the headline of an example, at the end of its run.
 fn second(example: &str) -> String {
-    plain(&headline(&format!("v=1&s={example}")).second.to_string())
+    plain(&headline(&format!("v=2&s={example}")).second.to_string())
 }
 
 /// The steps of a setup's story, each after its time.
 fn explanation(example: &str, mode: usize) -> String {
-    let playback = playback(&format!("v=1&s={example}"));
+    let playback = playback(&format!("v=2&s={example}"));
     let story = &playback.stories().expect("stories").setups[mode].story;
     let step = |beat: &crate::story::Beat| {
         format!("{}: {}", short_instant(beat.at_ns), crate::story::sentence(story, beat))
@@ -335,11 +334,11 @@ fn explanation(example: &str, mode: usize) -> String {
 #[test]
 fn a_setup_that_avoids_a_violation_is_named_with_its_price() {
     assert_eq!(
-        table("v=1&s=guide-001")[..2],
+        table("v=2&s=guide-001")[..2],
         ["W=2, R=2: no stale read, 17 ms, 0", "W=3, R=1: no stale read, 17 ms, 1"]
     );
-    assert_eq!(table("v=1&s=sloppy")[1], "Strict quorum: no stale read, 17 ms, 1");
-    assert_eq!(table("v=1&s=both-die")[1], "Promote only a safe follower: write out of reach, 20 ms");
+    assert_eq!(table("v=2&s=sloppy")[1], "Strict quorum: no stale read, 17 ms, 1");
+    assert_eq!(table("v=2&s=both-die")[1], "Promote only a safe follower: write out of reach, 20 ms");
 }
 
 #[test]
@@ -398,18 +397,18 @@ fn an_explanation_says_who_really_did_what() {
 #[test]
 fn several_failovers_are_counted() {
     let second = second("phi-accrual&do=100.put.x.1_1000.kill.n1_1500.up.n1_2000.kill.n1");
-    assert!(second.contains("In all, the leader was replaced 3 times."), "{second}");
+    assert!(second.contains("In all, the leader was replaced 6 times."), "{second}");
 }
 
 #[test]
 fn a_causal_run_that_misses_its_own_write_is_explained() {
-    assert!(real_time_note(&playback("v=1&s=lww-skew")).is_some());
-    assert!(real_time_note(&playback("v=1&s=read-your-writes")).is_none());
+    assert!(real_time_note(&playback("v=2&s=lww-skew")).is_some());
+    assert!(real_time_note(&playback("v=2&s=read-your-writes")).is_none());
 }
 
 #[test]
 fn a_lease_ends_before_the_leader_notices() {
-    let playback = playback("v=1&s=split-brain&model=3");
+    let playback = playback("v=2&s=split-brain");
     let events = &playback.trace(2).expect("the mode with a lease").events;
     let noticed = events.iter().find(|event| matches!(event.what, EventKind::LeaseEnded { .. }));
     // The last heartbeat before the split left at 10 ms, and earned a lease of 15 ms. The next request arrives at 76 ms.

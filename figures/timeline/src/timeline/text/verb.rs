@@ -50,7 +50,7 @@ mod tests {
 
     #[test]
     fn every_script_line_has_a_description() {
-        let scenario = parse("v=1&s=far-apart&names=n2.Paris_d2.Oregon").scenario;
+        let scenario = parse("v=2&s=far-apart&names=n2.Paris_d2.Oregon").scenario;
         let text = |line: &str| {
             let line = ScriptLine::read(line).expect(line);
             verb(&scenario, &line.verb).replace('\u{202f}', " ")

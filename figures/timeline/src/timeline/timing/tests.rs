@@ -37,7 +37,7 @@ fn with<T>(traces: &[Trace], draw: impl FnOnce(&[Lane<'_>]) -> T) -> T {
 const WINDOW: View = View { from_ns: 0, to_ns: 56 * MS, height: None };
 
 fn results(example: &str) -> Results {
-    let scenario = parse(&format!("v=1&s={example}")).scenario;
+    let scenario = parse(&format!("v=2&s={example}")).scenario;
     let at_ns = scenario.experiment().until_ns();
     Results { at_ns, ..Results::for_views(Shared::new(Run::new(scenario)), [&VIEW]) }
 }

@@ -11,10 +11,7 @@ use crate::{
     shapes::Look,
     timeline::{Lane, text},
 };
-use quorate_model::{
-    consistency::Guarantee,
-    trace::{Actor, Outcome, StorageKind},
-};
+use quorate_model::trace::{Actor, Outcome, StorageKind};
 
 /// The room for the longest verdict.
 pub(super) const WIDTH: f64 = 150.0;
@@ -65,9 +62,6 @@ fn verdict(lane: &Lane<'_>, band: &Band, at_ns: u64) -> Option<(String, Look)> {
     let leader = leaders.rfind(|span| (span.from_ns..span.to_ns).contains(&at_ns)).map(|span| span.actor);
     let is_on_leader = holders.map(|holding| Some(holding.node)).any(|node| node == leader);
     match (request.end_ns.filter(|end_ns| *end_ns <= at_ns), request.outcome) {
-        (Some(_), Outcome::Ok) if has_crash && lane.doubts(Guarantee::AcknowledgedKept) => {
-            quiet("not tested")
-        }
         (Some(_), Outcome::Ok) if has_crash && is_on_leader && lane.trace.keeps == StorageKind::Log => {
             Some(("“ok”, and kept".into(), Look::plain(Paint::Good)))
         }

@@ -89,7 +89,7 @@ pub(in crate::cluster) fn paste_screen(refusal: Option<&Refusal>, has_cluster: b
     let field = paste_box("Output of your cluster", "Paste the output here", SYSTEMS[0].id);
     let names =
         SYSTEMS.iter().map(|system| (system.id, system.name.split([',', ' ']).next().unwrap_or_default()));
-    let link = Element::new("a").with("href", "../play/#v=1&s=your-racks");
+    let link = Element::new("a").with("href", "../play/#v=2&s=your-racks");
     let by_hand = Element::new("p")
         .with_text("No output at hand? ")
         .child(link.with_text("Enter your nodes and racks"));

@@ -61,10 +61,7 @@ fn use_reel(
     let touched = use_touched(results.run.scenario().experiment().script_lines(), false);
     let reel = use_memo((props.results.clone(), lane, explanation), |(_, lane, explanation)| {
         let Telling { story, lane, .. } = Telling::new(results, *lane)?;
-        let pins = Pins {
-            lines: touched,
-            ..explanation.as_ref().map(|it| story::pins(it, lane)).unwrap_or_default()
-        };
+        let pins = Pins { lines: touched, ..explanation.as_ref().map_or_default(|it| story::pins(it, lane)) };
         let order = Order { story, pins: &pins, scenario: results.run.scenario(), lane, at_ns };
         let before = last.take();
         let reel =
@@ -213,7 +210,7 @@ fn Playing(PlayingProps { common, results, reel, lane, on_lane }: &PlayingProps)
         sight,
         set_sight,
     });
-    let (drawer, key) = opened.as_ref().map(edition.drawer).unwrap_or_default();
+    let (drawer, key) = opened.as_ref().map_or_default(edition.drawer);
     // A row can begin before its event, and the page is only drawn again when the next one begins.
     let row_ns = row.and_then(|row| stage.cues()[row].time_ns).unwrap_or_default();
     let parts = Parts {

@@ -67,7 +67,7 @@ impl Reel {
         let press = last.and_then(|last| {
             Some((last.stage.past_of([&last.subject.0, order.scenario], last.press_ns?)?, last.press_ns?))
         });
-        let mut pasts = last.map(|last| last.pasts.clone()).unwrap_or_default();
+        let mut pasts = last.map_or_default(|last| last.pasts.clone());
         // A challenge's few faults are its whole subject, so the servers take the places that show them best.
         pasts.extend(
             press

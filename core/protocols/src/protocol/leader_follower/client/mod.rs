@@ -7,7 +7,7 @@ use super::{
     replica::Effects,
 };
 use crate::{
-    protocol::{Behaviour, Workload},
+    protocol::Workload,
     sim::{ClientRequest, Effect, Finish},
     trace::{
         ActorAt, OpAt, Outcome, TextAt,
@@ -215,7 +215,7 @@ impl Client {
         pending.is_pausing = false;
         let Pending { op, request, target, attempt, .. } = *pending;
         let min_position = self.known[usize::from(request.group)].seen;
-        if request.kind.is_write() && self.setup.tracks_dependencies() {
+        if request.kind.is_write() && self.setup.rules.is_causal {
             effects.dependencies.declare(op, self.known.iter().map(|known| known.seen).collect());
         }
         let predecessor = self.ordered_with(&request).map(|other| other.op).filter(|other| *other < op).max();
@@ -347,18 +347,6 @@ impl Client {
         Some(self.choose_target(&request, effects)).filter(|follower| *follower != target)
     }
 
-    /// Guesses that the next node in the list is the leader, because the presumed leader didn't answer.
-    fn guess_leader(&mut self, at: usize) {
-        let Pending { target, request, .. } = self.pending[at];
-        let group = usize::from(request.group);
-        if target == self.known[group].leader {
-            let nodes: Vec<ActorAt> = self.setup.members(group, self.changes_done).collect();
-            let next = nodes.iter().position(|node| *node == target).map_or(0, |place| place + 1);
-            let next = next.checked_rem(nodes.len()).and_then(|next| nodes.get(next));
-            self.known[group].leader = next.copied().unwrap_or(target);
-        }
-    }
-
     /// Asks the monitor which node is the leader. A silent leader isn't necessarily down: the write may just be waiting for
     /// followers.
     fn ask_for_leader(&self, at: usize, effects: &mut Effects) {
@@ -417,10 +405,7 @@ impl Client {
 
     /// Retries after a pause, or finishes the operation if no retries are left.
     fn retry(&mut self, at: usize, outcome: Outcome, effects: &mut Effects) {
-        match self.setup.behaviour {
-            Behaviour::V1 => self.guess_leader(at),
-            Behaviour::V2 | Behaviour::V3 | Behaviour::V4 | Behaviour::V5 => self.ask_for_leader(at, effects),
-        }
+        self.ask_for_leader(at, effects);
         let max_retries = self.max_retries(&self.pending[at].request);
         let pending = &mut self.pending[at];
         pending.since_ns = effects.now_ns();
@@ -452,21 +437,19 @@ impl Client {
         }
         let Some(at) = self.find(op).filter(|at| self.pending[*at].attempt == attempt) else { return };
         if token & RETRY != 0 {
-            if self.setup.behaviour >= Behaviour::V2 {
-                // Choose the target again: the leader may have changed during the retry delay.
-                let request = self.pending[at].request;
-                self.pending[at].target = self.choose_target(&request, effects);
-                if self.outwaits_its_checks()
-                    && request.kind.is_write()
-                    && self.is_silent(self.pending[at].target)
-                {
-                    return self.on_no_leader(at, false, effects);
-                }
+            // Choose the target again: the leader may have changed during the retry delay.
+            let request = self.pending[at].request;
+            self.pending[at].target = self.choose_target(&request, effects);
+            if self.outwaits_its_checks()
+                && request.kind.is_write()
+                && self.is_silent(self.pending[at].target)
+            {
+                return self.on_no_leader(at, false, effects);
             }
             return self.send_request(at, effects);
         }
         let Pending { target, request, .. } = self.pending[at];
-        if self.setup.behaviour >= Behaviour::V2 && (!request.kind.is_write() || self.outwaits_its_checks()) {
+        if !request.kind.is_write() || self.outwaits_its_checks() {
             self.avoid(target, request.group, effects);
         }
         effects.decide(Decision::GivesUp(op), Reason::Timeout(self.setup.timeout_ns));

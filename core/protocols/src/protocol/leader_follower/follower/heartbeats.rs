@@ -8,7 +8,6 @@ use crate::protocol::leader_follower::{
 };
 use crate::{
     failure_detector::{Detector, Watch},
-    protocol::Behaviour,
     trace::{
         ActorAt, EventKind,
         journal::{Decision, Reason, Timer},
@@ -116,14 +115,9 @@ impl Replica {
                 self.request_catch_up(effects);
             }
         }
-        // Start the lease at the heartbeat's send time, so that expiry depends only on the leader's clock. `Behaviour::V1` starts
-        // it by the follower's clock instead.
-        let lease_start_ns = match self.setup.behaviour {
-            Behaviour::V1 => effects.clock_ns(),
-            Behaviour::V2 | Behaviour::V3 | Behaviour::V4 | Behaviour::V5 => sent_ns.cast_signed(),
-        };
+        // Start the lease at the heartbeat's send time, so that expiry depends only on the leader's clock.
         let lease_until_ns = match self.setup.rules.fence {
-            Fence::Lease(ns) => lease_start_ns.saturating_add(ns.cast_signed()),
+            Fence::Lease(ns) => sent_ns.cast_signed().saturating_add(ns.cast_signed()),
             _ => 0,
         };
         let is_synced = self.as_follower().is_some_and(|follower| follower.session == Some(session));

@@ -2,14 +2,11 @@
 
 use super::Leader;
 use crate::{
-    protocol::{
-        Behaviour,
-        leader_follower::{
-            Bug, Fence, Judge, Quirks,
-            message::{Body, Heartbeat, HeartbeatReply, Renewal, Watermark},
-            progress::Progress,
-            replica::{Effects, Replica, Role, timer},
-        },
+    protocol::leader_follower::{
+        Bug, Fence, Judge, Quirks,
+        message::{Body, Heartbeat, HeartbeatReply, Renewal, Watermark},
+        progress::Progress,
+        replica::{Effects, Replica, Role, timer},
     },
     trace::{
         ActorAt, EventKind,
@@ -133,14 +130,6 @@ impl Replica {
         self.on_confirm(from, epoch, log.confirmed, effects);
     }
 
-    /// The clock used for leases. It is monotonic, except that `Behaviour::V1` uses the wall clock.
-    pub(crate) fn lease_clock_ns(&self, effects: &Effects) -> i64 {
-        match self.setup.behaviour {
-            Behaviour::V1 => effects.clock_ns(),
-            Behaviour::V2 | Behaviour::V3 | Behaviour::V4 | Behaviour::V5 => effects.now_ns().cast_signed(),
-        }
-    }
-
     /// True if this leader may serve requests. If leases are in use, it must hold a valid lease, or not have been stopped yet.
     pub(super) fn check_lease(&mut self, effects: &mut Effects) -> bool {
         match (&self.role, self.setup.rules.fence, self.setup.quirks.demotion_ns) {
@@ -197,7 +186,7 @@ impl Replica {
     pub(super) fn lost_lease(&self, effects: &Effects) -> Reason {
         match (&self.role, self.setup.rules.fence) {
             (Role::Leader(leader), _) if self.setup.rules.judge != Judge::Monitor => {
-                let now_ns = self.lease_clock_ns(effects);
+                let now_ns = effects.now_ns().cast_signed();
                 let granting = leader.followers.iter().filter(|it| it.lease_until_ns > now_ns).count();
                 Reason::Voters(Tally::majority(1 + granting, self.members().count()))
             }
@@ -216,7 +205,7 @@ impl Replica {
     pub(super) fn jot_lease(&self, effects: &mut Effects) {
         let left_ns = if effects.is_journaled() { self.lease_left_ns(effects) } else { i64::MAX };
         if left_ns < i64::MAX / 2 {
-            effects.jot_lease(self.partition, self.lease_clock_ns(effects), left_ns);
+            effects.jot_lease(self.partition, effects.now_ns().cast_signed(), left_ns);
         }
     }
 
@@ -229,7 +218,7 @@ impl Replica {
             // The leader itself is part of the majority.
             return leader
                 .lease_until_ns(self.members().count() / 2)
-                .saturating_sub(self.lease_clock_ns(effects));
+                .saturating_sub(effects.now_ns().cast_signed());
         }
         let now_ns = effects.now_ns();
         if self.is_failsafe(now_ns) && self.hears_all(now_ns) {

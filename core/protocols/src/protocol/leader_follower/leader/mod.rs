@@ -318,7 +318,7 @@ impl Replica {
         self.leader = Some(self.me);
         let lease_until_ns = match self.setup.rules.fence {
             Fence::Lease(ns) if is_first || self.setup.quirks.voters.is_some() => {
-                self.lease_clock_ns(effects).saturating_add(ns.cast_signed())
+                effects.now_ns().cast_signed().saturating_add(ns.cast_signed())
             }
             _ => i64::MIN,
         };

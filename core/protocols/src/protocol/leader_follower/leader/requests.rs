@@ -2,15 +2,12 @@
 
 use super::PendingWrite;
 use crate::{
-    protocol::{
-        Behaviour,
-        leader_follower::{
-            LogKind, MinFollowers, Reads,
-            message::{Body, LogPosition},
-            progress::Progress,
-            replica::{Effects, Replica, Role},
-            size,
-        },
+    protocol::leader_follower::{
+        LogKind, MinFollowers, Reads,
+        message::{Body, LogPosition},
+        progress::Progress,
+        replica::{Effects, Replica, Role},
+        size,
     },
     sim::{ClientRequest, Effect},
     storage::log::{Entry, Func},
@@ -120,10 +117,7 @@ impl Replica {
     /// compacted. Returns `None` if the write is new, or if this leader doesn't deduplicate retries.
     fn find_logged(&self, op: OpAt) -> Option<u64> {
         let Role::Leader(leader) = &self.role else { return None };
-        if self.setup.behaviour == Behaviour::V1
-            || !self.setup.rules.is_idempotent
-            || !leader.logged_writes.contains(op)
-        {
+        if !self.setup.rules.is_idempotent || !leader.logged_writes.contains(op) {
             return None;
         }
         let base = self.log.base();
@@ -207,10 +201,6 @@ impl Replica {
                 write.func = request.value.map_or(Func::Plain, |value| Func::of(effects.texts.get(value)));
             }
             OpKind::Delete | OpKind::Get => {}
-        }
-        // `Behaviour::V1` supports only these two functions.
-        if self.setup.behaviour == Behaviour::V1 && !matches!(write.func, Func::Now | Func::Rand) {
-            write.func = Func::Plain;
         }
         // Replicas evaluate functions themselves only with a statement-based log.
         let is_logged = match self.setup.rules.log {

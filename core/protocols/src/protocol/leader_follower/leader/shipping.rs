@@ -1,7 +1,6 @@
 //! The leader writes its log to disk and sends it to the followers.
 
 use crate::{
-    protocol::Behaviour,
     protocol::leader_follower::{
         Bug, Fence,
         message::{AppendEntries, Body, Snapshot},
@@ -125,13 +124,8 @@ impl Replica {
         };
         let len = |text: TextAt| effects.texts.get(text).len();
         let bytes = values.iter().map(|(key, value)| len(key) + len(value)).sum::<usize>() as u32;
-        let mut history = self.log.history.clone();
-        // The follower also needs the later timelines, for the entries after the snapshot. Behaviours before V3 omit them unless
-        // the membership changes. We keep that, so that old shared links still replay the same run.
-        if self.setup.behaviour < Behaviour::V3 && self.setup.roster.changes.is_empty() {
-            history.cut(position);
-        }
-        let timelines = history.timelines();
+        // The follower also needs the later timelines, for the entries after the snapshot.
+        let timelines = self.log.history.timelines();
         let snapshot = Snapshot { position, values, timelines, session: self.session, bytes };
         self.send(to, Body::Snapshot(Rc::new(snapshot)), effects);
         let batch = Batch::new(self.log.range(position + 1, self.shippable()));

@@ -37,7 +37,7 @@ fn a_read_from_one_replica_may_be_stale() {
 
 #[test]
 fn background_repair_responds_first() {
-    let report = n3_is_behind(repairing(ReadRepair::Background)).at(100).get(2, 1).run(200);
+    let report = n3_is_behind(repairing(ReadRepair::Background)).at(1_100).get(2, 1).run(1_200);
     assert_eq!((report.result(2), report.outcome(2)), ("new", (Outcome::Ok, 4)));
     assert_eq!(
         (report.whom(Topic::Repair), report.all_held()[2].as_str()),
@@ -151,6 +151,6 @@ fn a_blocking_repair_returns_the_versions_it_wrote() {
     stage.disk_ns = 5_000_000;
     let slow = Fault::Delay(Peer::Node(NodeId(3)), Peer::Node(NodeId(1)), 2_000_000, 1);
     let stage = stage.at(1).put(1, "a", 1).at(20).put(1, "b", 2).at(40).put(1, "c", 3).at(100).heal();
-    let report = stage.at(120).fault(slow).at(130).get(1, 1).run(300);
+    let report = stage.at(1_120).fault(slow).at(1_130).get(1, 1).run(1_300);
     assert_eq!((report.result(3), report.outcome(3).1), ("b", 9), "n1 and n2 have it, and n3 alone has c");
 }

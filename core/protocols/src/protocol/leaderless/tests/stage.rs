@@ -1,12 +1,9 @@
 use crate::{
     hash::HashFn,
     placement::Copies,
-    protocol::{
-        Behaviour,
-        leaderless::{
-            Ask, Bug, Conflict, Coordinate, Group, Hints, Leaderless, ReadRepair, Repair, Rules, Setup,
-            Speculate, Stamp,
-        },
+    protocol::leaderless::{
+        Ask, Bug, Conflict, Coordinate, Group, Hints, Leaderless, ReadRepair, Repair, Rules, Setup,
+        Speculate, Stamp,
     },
     sim::{ActorSpec, ClientRequest, Fault, Latency, Network, Peer, Script, Step},
     trace::{Actor, ActorAt, EventKind, Message, OpAt, OpKind, Operation, Outcome, Texts, Topic, Trace},
@@ -74,7 +71,6 @@ impl Stage {
             replicas_per_dc: [(0, 3)].into(),
         };
         let setup = Setup {
-            behaviour: Behaviour::V1,
             rules,
             groups: [group].into(),
             clients: (0..CLIENTS).map(ActorAt).collect(),
@@ -186,8 +182,7 @@ impl Stage {
         };
         let cast: Vec<_> = (0..CLIENTS).map(client).chain((1..=self.nodes).map(node)).collect();
         let network = Network::new(cast.len(), Latency::Constant(MS), 0, 1);
-        let mut world =
-            Script { steps: self.script, texts: self.texts, are_requests_last: false }.start(cast, network);
+        let mut world = Script { steps: self.script, texts: self.texts }.start(cast, network);
         while world.step(ms * MS) {
             world.check().unwrap();
         }

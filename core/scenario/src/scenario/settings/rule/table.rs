@@ -1,7 +1,6 @@
 //! The table of rules: one row for each field of a protocol's `Rules`. [`Rule`] and [`Setting`] explain the columns.
 //!
-//! Rows are in the same order as the fields of an address. `Rules` and `RuleId` are released, so a new rule is an ordinary
-//! setting until they are retired.
+//! Rows are in the same order as the fields of an address.
 
 use super::{
     Family::{self, Leader, Leaderless, MultiLeader, Raft},
@@ -326,7 +325,7 @@ rules! {
             key: key::CAUSAL,
             names: &["causal reads"],
             label: "Reads wait for the client’s own data",
-            help: "With `on`, a replica answers a read only once it has everything that the client has read or written before. Since behaviour 5, that includes what those writes depended on in other partitions.",
+            help: "With `on`, a replica answers a read only once it has everything that the client has read or written before. That includes what those writes depended on in other partitions.",
             default: "off",
             kind: Listed(Switch, &[("off", "no"), ("on", "yes")]),
             control: Some(Reads),
@@ -402,7 +401,7 @@ rules! {
             key: key::ONCE,
             names: &["deduplicate retries"],
             label: "A retried write",
-            help: "Whether the leader recognizes a write that it already has, so that it takes effect only once. Except with Raft, only from `model=2` on.",
+            help: "Whether the leader recognizes a write that it already has, so that it takes effect only once.",
             default: "on",
             kind: Listed(Switch, &[
                 ("on", "takes effect once"), ("off", "may take effect twice"),

@@ -1,0 +1,33 @@
+//! What an operator sees, who wants a node to lead.
+
+use super::host::HostState;
+use crate::trace::ActorAt;
+use alloc::vec::Vec;
+
+/// The state of machines and links, as an operator who can log in everywhere sees it.
+#[derive(Debug)]
+pub struct Sight {
+    pub(super) states: Vec<HostState>,
+    /// Indexed by `from * actors + to`.
+    pub(super) cuts: Vec<bool>,
+}
+
+impl Sight {
+    /// True if its process exists, even if that hangs.
+    pub fn is_on(&self, actor: ActorAt) -> bool {
+        self.states[actor.at()] != HostState::Off
+    }
+
+    pub fn runs(&self, actor: ActorAt) -> bool {
+        self.states[actor.at()] == HostState::Runs
+    }
+
+    /// True if both run, and their link works both ways.
+    pub fn connects(&self, one: ActorAt, other: ActorAt) -> bool {
+        self.runs(one) && self.runs(other) && !self.is_cut(one, other) && !self.is_cut(other, one)
+    }
+
+    pub(super) fn is_cut(&self, from: ActorAt, to: ActorAt) -> bool {
+        self.cuts[from.at() * self.states.len() + to.at()]
+    }
+}

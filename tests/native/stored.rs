@@ -1,0 +1,120 @@
+//! Every address and text in `tests/stored/` opens without a problem, with the cluster, settings and events that it was recorded
+//! with. `tests/stored/README.md` describes the files.
+
+use quorate_model::scenario::{SETTINGS, Scenario, parse};
+use quorate_notation::notation::from_text;
+use std::{collections::BTreeMap, env, fmt::Write, fs};
+
+type Values = BTreeMap<String, String>;
+
+const BASE: &str = "base ";
+/// An old address with a real system gets that system's values for these, and so does a text without events. `migration.rs` tests how.
+const CORRECTED: [&str; 3] = ["timeout", "elected-master", "own"];
+
+/// The value of every setting, also for the earlier cluster and for each setup.
+fn values_of(scenario: &Scenario) -> Values {
+    let mut values = Values::new();
+    for setting in SETTINGS {
+        for variant in setting.variants().iter().chain(&[""]) {
+            values.insert([setting.key, variant].concat(), setting.write(scenario, variant));
+        }
+    }
+    values
+}
+
+fn read_values(line: &str) -> Values {
+    let fields = line.split('&').filter_map(|field| field.split_once('='));
+    fields.map(|(key, value)| (key.into(), value.into())).collect()
+}
+
+/// What a record leaves out: a variant with the value of its plain key, and a plain key with that of the base.
+fn implied<'a>(key: &str, values: &'a Values, base: &'a Values) -> &'a str {
+    let plain = key.strip_suffix(['0', '2', '3']).filter(|plain| base.contains_key(*plain));
+    match plain {
+        Some(plain) if !base[key].is_empty() => values.get(plain).unwrap_or(&base[plain]),
+        _ => base.get(key).map_or("", String::as_str),
+    }
+}
+
+fn write_values<'a>(values: impl Iterator<Item = (&'a String, &'a String)>) -> String {
+    values.map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join("&")
+}
+
+/// The scenario of a line, which is an address or a text in JSON.
+fn open(input: &str) -> Result<Scenario, String> {
+    if let Ok(text) = serde_json::from_str::<String>(input) {
+        let reading = from_text(&text);
+        return reading.scenario.ok_or_else(|| format!("{:?}", reading.errors));
+    }
+    let parsed = parse(input);
+    match parsed.problems.first() {
+        Some(problem) => Err(problem.to_string()),
+        None => Ok(parsed.scenario),
+    }
+}
+
+/// The settings whose value isn't the recorded one.
+fn differences(found: &Values, recorded: &Values, base: &Values, is_text: bool) -> Vec<String> {
+    let expected = |key: &str| recorded.get(key).map_or_else(|| implied(key, recorded, base), String::as_str);
+    let has_system = ["sys", "sys2", "sys3"].iter().any(|key| !["", "none"].contains(&expected(key)));
+    let is_corrected =
+        has_system && (["1", "2", "3"].contains(&expected("model")) || is_text && expected("do") == "none");
+    let mut differences = Vec::new();
+    for key in base.keys().filter(|key| *key != "model") {
+        let value = found.get(key).map_or("no such setting", String::as_str);
+        if value != expected(key) && !(is_corrected && CORRECTED.contains(&key.as_str())) {
+            differences.push(format!("{key} is {value}, and was {}", expected(key)));
+        }
+    }
+    differences
+}
+
+fn check(name: &str) {
+    let path = format!("{}/stored/{name}", env!("CARGO_MANIFEST_DIR"));
+    let file = fs::read_to_string(&path).expect("a record");
+    let mut lines = file.lines().peekable();
+    let mut base = Values::new();
+    let mut completed = String::new();
+    let mut faults = Vec::new();
+    let mut count = 0;
+    while let Some(line) = lines.next() {
+        let _ = writeln!(completed, "{line}");
+        if let Some(values) = line.strip_prefix(BASE) {
+            base = read_values(values);
+        }
+        let Some(input) = line.strip_prefix("> ") else { continue };
+        count += 1;
+        let found = match open(input) {
+            Ok(scenario) => values_of(&scenario),
+            Err(problem) => {
+                faults.push(format!("{input}: {problem}"));
+                continue;
+            }
+        };
+        if let Some(recorded) = lines.peek().and_then(|next| next.strip_prefix('=')) {
+            let differences =
+                differences(&found, &read_values(recorded.trim_start()), &base, input.starts_with('"'));
+            faults.extend(differences.iter().map(|difference| format!("{input}: {difference}")));
+        } else {
+            let own = found.iter().filter(|(key, value)| implied(key, &found, &base) != *value);
+            let _ = writeln!(completed, "= {}", write_values(own));
+        }
+    }
+    assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
+    assert!(count >= 20 && base.len() > 100, "{name} is incomplete");
+    // Blessing only adds the record of a new line. It never changes one.
+    if env::var_os("QUORATE_BLESS").is_some() {
+        return fs::write(path, completed).expect("a writable file");
+    }
+    assert!(completed == file, "{name} has a line without its record: run `cargo xtask bless`");
+}
+
+#[test]
+fn every_stored_address_opens_whole() {
+    check("addresses.txt");
+}
+
+#[test]
+fn every_stored_text_opens_whole() {
+    check("texts.txt");
+}

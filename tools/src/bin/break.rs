@@ -1,1 +1,0 @@
-quorate_tools::program!(quorate_tool_systems::breaking::Page::default());
