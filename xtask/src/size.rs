@@ -9,15 +9,14 @@ use crate::visits::{VISITS, Visit};
 use crate::{dist, root};
 
 /// The downloads that aren't a [`Visit`]. Each has a name, its files, and a limit in bytes with gzip.
-const OTHERS: [(&str, [&str; 2], usize); 9] = [
-    ("search", ["search.js", "search.json"], 140_000),
-    ("`quorate/keys`", ["quorate-keys.js", "quorate-keys_bg.wasm"], 198_000),
-    ("real systems", ["programs/systems.js", "programs/systems_bg.wasm"], 1_560_000),
+const OTHERS: [(&str, [&str; 2], usize); 8] = [
+    ("search", ["search.js", "search.json"], 143_000),
+    ("`quorate/keys`", ["module/quorate-keys.js", "module/quorate-keys_bg.wasm"], 198_000),
+    ("real systems", ["programs/systems.js", "programs/systems_bg.wasm"], 1_445_000),
     ("your own cluster", ["programs/cluster.js", "programs/cluster_bg.wasm"], 550_000),
     ("histories", ["programs/history.js", "programs/history_bg.wasm"], 255_000),
     ("keys", ["programs/keys.js", "programs/keys_bg.wasm"], 222_000),
     ("a file in a tool", ["programs/decode.js", "programs/decode_bg.wasm"], 177_000),
-    ("break a guarantee", ["programs/break.js", "programs/break_bg.wasm"], 945_000),
     ("design review", ["programs/report.js", "programs/report_bg.wasm"], 605_000),
 ];
 

@@ -45,7 +45,7 @@ pub const WIDGET_PARTS: &[&str] = &[
 ];
 
 /// Large parts that few readers need. They get files of their own, so that no other visit pays for them.
-pub const RARE_PARTS: &[&str] = &["key_file"];
+pub const RARE_PARTS: &[&str] = &["key_file", "recording"];
 
 /// All views but the ring need the other settings and examples.
 const PAGE: &[&str] = &["playground", "vocabulary"];
@@ -74,23 +74,24 @@ const fn lesson(name: &'static str, parts: &'static [&[&str]], weight: f64, limi
 pub const VISITS: &[Visit] = &[
     page("ring page", &[&["playground", "ring"]], 6.0, 570),
     page("ring page with its drawer", &[&["playground", "ring", "drawer"]], 1.0, 750),
-    page("ring page with dialogs", &[PAGE, &["ring", "drawer", "dialogs"]], 0.5, 1_700),
-    page("ring page with a file of keys", &[PAGE, &["ring", "drawer", "dialogs", "key_file"]], 0.0, 1_820),
-    page("timeline link", &[TIMELINE], 16.0, 1_490),
+    page("ring page with dialogs", &[PAGE, &["ring", "drawer", "dialogs"]], 0.5, 1_750),
+    page("ring page with a file of keys", &[PAGE, &["ring", "drawer", "dialogs", "key_file"]], 0.0, 1_880),
+    page("timeline link", &[TIMELINE], 16.0, 1_425),
     page("timeline page without the stage", &[PAGE, &["timeline", "diagrams"]], 3.0, 1_480),
-    page("Raft link", &[PAGE, &["consensus", "stage"]], 6.0, 1_755),
+    page("Raft link", &[PAGE, &["consensus", "stage"]], 6.0, 1_710),
     page("several leaders page", &[PAGE, &["leaders", "stage"]], 1.0, 1_690),
-    page("hot spots page", &[PAGE, &["load"]], 1.0, 1_160),
+    page("hot spots page", &[PAGE, &["load"]], 1.0, 1_095),
     page("quorums page", &[PAGE, &["quorums"]], 2.0, 800),
     page("racks page", &[PAGE, &["racks"]], 1.0, 1_135),
-    page("racks with a challenge", &[PAGE, &["racks", "challenge"]], 0.8, 1_350),
+    page("racks with a challenge", &[PAGE, &["racks", "challenge"]], 0.8, 1_310),
     page("transactions page", &[PAGE, &["changes"]], 1.0, 970),
-    page("timeline with causes", &[TIMELINE, &["causes"]], 1.0, 1_880),
+    page("timeline with causes", &[TIMELINE, &["causes"]], 1.0, 1_745),
+    page("incident with its recording", &[TIMELINE, &["causes", "drawer", "recording"]], 0.0, 2_390),
     page("timeline with a challenge", &[TIMELINE, &["challenge", "diagrams"]], 1.0, 1_845),
     page("timeline with an opponent", &[TIMELINE, &["opponent", "diagrams"]], 1.0, 2_145),
     Visit {
         scripts: &[PAGE_SCRIPTS, &["editor.js"]],
-        ..page("timeline with its text", &[TIMELINE, &["text"]], 1.0, 2_480)
+        ..page("timeline with its text", &[TIMELINE, &["text"]], 1.0, 2_410)
     },
     page(
         "timeline with drawers and dialogs",
@@ -98,27 +99,27 @@ pub const VISITS: &[Visit] = &[
         2.0,
         2_420,
     ),
-    widget("ring widget", &[&["widget", "widget_ring"]], 8.0, 465),
+    widget("ring widget", &[&["widget", "widget_ring"]], 8.0, 480),
     widget("ring widget from a text", &[WIDGET, &["widget_ring", "notation"]], 0.5, 1_000),
-    widget("timeline widget with chosen controls", &[WIDGET, &["widget_timeline", "prose"]], 0.5, 2_020),
+    widget("timeline widget with chosen controls", &[WIDGET, &["widget_timeline", "prose"]], 0.5, 1_800),
     widget("timeline widget", &[WIDGET, &["widget_timeline"]], 6.0, 1_365),
     widget("timeline widget from a text", &[WIDGET, &["widget_timeline", "notation"]], 3.0, 1_610),
     widget("widget that asks", &[WIDGET, &["asking"]], 0.3, 2_120),
-    widget("Raft widget", &[WIDGET, &["consensus"]], 1.0, 1_585),
+    widget("Raft widget", &[WIDGET, &["consensus"]], 1.0, 1_550),
     widget("several leaders widget", &[WIDGET, &["leaders"]], 0.3, 1_465),
-    widget("hot spots widget", &[WIDGET, &["load"]], 0.3, 1_115),
+    widget("hot spots widget", &[WIDGET, &["load"]], 0.3, 1_040),
     widget("quorums widget", &[WIDGET, &["quorums"]], 2.0, 725),
     widget("racks widget", &[WIDGET, &["racks"]], 0.3, 1_085),
-    widget("transactions widget", &[WIDGET, &["changes"]], 0.6, 935),
+    widget("transactions widget", &[WIDGET, &["changes"]], 0.6, 905),
     Visit {
         scripts: &[WIDGET_SCRIPTS, &["prose.js"]],
         ..widget("all that widgets can load", &[WIDGET_PARTS], 2.0, 3_215)
     },
     lesson("lesson on replication", &[&["lesson_replication"]], 3.0, 1_370),
-    lesson("lesson on consensus", &[&["lesson_consensus"]], 3.0, 1_395),
-    lesson("lesson on partitioning", &[&["lesson_partitioning"]], 3.0, 640),
-    lesson("lesson on conflicts", &[&["lesson_conflicts"]], 1.5, 1_340),
-    lesson("lesson on load", &[&["lesson_load"]], 1.0, 885),
+    lesson("lesson on consensus", &[&["lesson_consensus"]], 3.0, 1_365),
+    lesson("lesson on partitioning", &[&["lesson_partitioning"]], 3.0, 630),
+    lesson("lesson on conflicts", &[&["lesson_conflicts"]], 1.5, 1_300),
+    lesson("lesson on load", &[&["lesson_load"]], 1.0, 830),
     lesson("lesson on transactions", &[&["lesson_changes"]], 1.0, 670),
-    page("lesson, then its link", &[&["lesson_replication"], TIMELINE], 2.0, 1_730),
+    page("lesson, then its link", &[&["lesson_replication"], TIMELINE], 2.0, 1_680),
 ];
