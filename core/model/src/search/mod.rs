@@ -15,9 +15,10 @@
 //!
 //! ```
 //! use core::cell::RefCell;
-//! use quorate_model::{consistency::Guarantee, search::{Example, search}, util::at_once};
+//! use quorate_model::{consistency::Guarantee, scenario::parse, search::{Bounds, Question, search}, util::at_once};
 //!
-//! let question = Example::find("async").expect("an example").question(Guarantee::AcknowledgedKept.into());
+//! let base = parse("v=2&s=blank&ack=async&ship=1s&do=1s.put.x.1&until=10s").scenario;
+//! let question = Question::new(base.clone(), Guarantee::AcknowledgedKept.into(), Bounds::of(&base));
 //! let report = at_once(async |pace| search(&question, &RefCell::default(), pace).await)?;
 //! assert_eq!(report.story.map(|story| story.failures.len()), Some(1));
 //! # Ok::<(), String>(())
