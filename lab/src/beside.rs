@@ -1,4 +1,4 @@
-//! Finds the recording of the incident that a scenario plays, for the playground to show beside its run.
+//! Finds the recording that matches a scenario, so that the playground can show it beside the simulated run.
 
 use crate::{
     Seen, Summary,
@@ -28,9 +28,9 @@ const OF_VIEW: [&str; 11] = [
 
 #[derive(Clone, Debug)]
 pub enum Beside {
-    /// The scenario is what was recorded.
+    /// The scenario matches the recording.
     Same(Box<Pair>),
-    /// The same events were recorded with other settings. This is the address that has those.
+    /// The same events were recorded with other settings. This address opens the recorded setup.
     OtherSettings(String),
 }
 
@@ -81,7 +81,7 @@ impl Pair {
         let simulated =
             Summary::new(&Seen::simulated(trace, &consistency::lost(trace), has_leader), scenario);
         let real = Summary::new(&recording.take.seen, scenario);
-        // Without a leader at the end, the lab has read no contents.
+        // Without a leader at the end, the lab couldn't read the final data.
         let is_loss_unseen = has_leader && recording.take.contents.is_empty() && real.lost == 0;
         let story = story_name(system, incident.id);
         let known = DIFFERENCES.iter().filter(|difference| difference.stories.contains(&story.as_str()));

@@ -104,7 +104,7 @@ fn settings_are_named_by_their_constants() {
     assert!(found.is_empty(), "use the constants of `scenario::key`: {found:#?}");
 }
 
-/// What isn't for other programs belongs in an inner crate, so nothing needs hiding.
+/// Internal items belong in an inner crate, so none has to be hidden.
 #[test]
 fn no_item_is_hidden_from_the_documentation() {
     let found = lines(|_, line| line.contains("#[doc(hidden)]"));

@@ -27,7 +27,7 @@ fn read_values(line: &str) -> Values {
     fields.map(|(key, value)| (key.into(), value.into())).collect()
 }
 
-/// What a record leaves out: a variant with the value of its plain key, and a plain key with that of the base.
+/// The value of a key that a record omits. A numbered key defaults to its plain key, and a plain key to the base.
 fn implied<'a>(key: &str, values: &'a Values, base: &'a Values) -> &'a str {
     let plain = key.strip_suffix(['0', '2', '3']).filter(|plain| base.contains_key(*plain));
     match plain {

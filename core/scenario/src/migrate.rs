@@ -82,7 +82,7 @@ const OPENINGS: [(&str, &str); 3] =
     [("kafka", "acks-1"), ("mariadb", "behind"), ("mysql", "semi-sync-timeout")];
 /// The incidents that are written for three servers, but could run on a single one.
 const FOR_ONE_SERVER: [&str; 4] = ["crash", "return", "power", "blackout"];
-/// Those that could run on any larger number.
+/// The incidents that can run on two or more servers.
 const FOR_SEVERAL: [&str; 9] =
     ["crash", "return", "power", "blackout", "cut-off", "split", "follower", "node", "alone"];
 /// The fields of the yearly forecast.

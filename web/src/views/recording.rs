@@ -1,4 +1,4 @@
-//! The numbers of real servers beside those of the run, if the lab has recorded this incident.
+//! Compares the run with real servers, if the lab has recorded this incident.
 
 use super::details::draw;
 use crate::parts::{NotLoaded, part};

@@ -1,4 +1,4 @@
-//! What an operator sees, who wants a node to lead.
+//! What an operator can see when choosing a leader.
 
 use super::host::HostState;
 use crate::trace::ActorAt;
