@@ -87,7 +87,7 @@ impl Report {
 
     /// The names of the nodes on which the first setup places a key. They include nodes that are down.
     pub fn replicas_of(&self, key: &str) -> Result<Vec<String>, Error> {
-        let edits = [Edit::set(key::SHOW, "racks"), Edit::set(key::PICK, Text::escape(key))];
+        let edits = [Edit::written(key::SHOW, "racks"), Edit::written(key::PICK, Text::escape(key))];
         let run = Run::with(Engines::RACKS, self.scenario.with_edits(&edits).map_err(Error)?);
         let placed = run.racks().and_then(|racks| Some((racks, racks.followed()?)));
         let (racks, partition) = placed.ok_or_else(|| Error("no partition has this key".into()))?;

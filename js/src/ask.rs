@@ -306,7 +306,7 @@ impl Asked {
             Asker { study: &study, found: &found, has_stories: options.stories.unwrap_or(true), cures };
         let ignored: Vec<Ignored> =
             question.ignored.iter().cloned().chain(words::textbook_warning(&study)).collect();
-        let nevers = question.scenario.nevers.iter().chain(&more_nevers);
+        let nevers = question.scenario.questions().nevers.iter().chain(&more_nevers);
         let of_symptom = |symptom: &Symptom| found.iter().find(|answer| answer.symptom == *symptom);
         let Calm { write_ns, read_ns, failover_ns } = study.cast.calm;
         Ok(Asked {

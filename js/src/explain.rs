@@ -215,7 +215,7 @@ impl Explanation {
         Explanation {
             expectations: CheckedExpectation::all(scenario),
             story: story.unwrap_or_default(),
-            hides_times: (!scenario.shows_times).then_some(true),
+            hides_times: (!scenario.view().shows_times).then_some(true),
             setups: headline
                 .table
                 .as_ref()

@@ -347,7 +347,7 @@ impl Experiment {
             arrive: experiment.arrival_words(),
             script: experiment.script_lines().iter().map(line).collect(),
             until_ns: experiment.until_ns(),
-            at_ns: experiment.at_ns(),
+            at_ns: scenario.view().at_ns,
         }
     }
 }

@@ -11,7 +11,7 @@ use std::mem::discriminant;
 /// The scenario with the racks view shown and any comparison turned off.
 pub(crate) fn in_racks(scenario: Scenario) -> Scenario {
     let edited = |scenario: Scenario, edit| scenario.with_edit(&edit).unwrap_or(scenario);
-    edited(edited(scenario, Edit::set(key::SHOW, "racks")), Edit::Compare(None))
+    edited(edited(scenario, Edit::written(key::SHOW, "racks")), Edit::Compare(None))
 }
 
 /// Parses an address and runs it with the racks view turned on.

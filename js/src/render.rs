@@ -188,9 +188,9 @@ fn shown_in(picture: Picture, scenario: Scenario) -> Scenario {
         Picture::Racks => in_racks(scenario),
         Picture::Keys if !scenario.shows_ring() => in_racks(scenario),
         Picture::Sequence | Picture::Versions => {
-            scenario.with_edit(&Edit::set(key::SHOW, "time")).unwrap_or(scenario)
+            scenario.with_edit(&Edit::written(key::SHOW, "time")).unwrap_or(scenario)
         }
-        Picture::Staleness => scenario.with_edit(&Edit::set(key::SHOW, "stale")).unwrap_or(scenario),
+        Picture::Staleness => scenario.with_edit(&Edit::written(key::SHOW, "stale")).unwrap_or(scenario),
         _ => scenario,
     }
 }

@@ -68,9 +68,11 @@ impl Posed {
     fn pictured(&self) -> Scenario {
         let edit = match self.terms {
             // The timing diagram shades the moments at which a fault does harm.
-            Terms { budget: Some(_), .. } => Some(Edit::set(key::PICTURE, "stage")),
+            Terms { budget: Some(_), .. } => Some(Edit::written(key::PICTURE, "stage")),
             // The rows of the racks list the nodes to stop.
-            Terms { stops: 1.., .. } if self.scenario.shows(Pane::Ring) => Some(Edit::set(key::SHOW, "ring")),
+            Terms { stops: 1.., .. } if self.scenario.shows(Pane::Ring) => {
+                Some(Edit::written(key::SHOW, "ring"))
+            }
             _ => None,
         };
         edit.and_then(|edit| self.scenario.with_edit(&edit).ok()).unwrap_or_else(|| self.scenario.clone())

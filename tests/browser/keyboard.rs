@@ -137,14 +137,14 @@ fn each_arrow_key_press_on_the_slider_can_be_undone() -> Outcome {
     reader.tab("settings")?;
     reader.focus_on("[name=vnodes]")?;
     reader.keys("{ArrowRight}")?;
-    let more = edited(&start, Edit::set("vnodes", 24));
+    let more = edited(&start, Edit::written("vnodes", 24));
     reader.shows(&more)?;
     assert_eq!(
         reader.find("[name=vnodes]")?.attribute("aria-valuetext")?.as_deref(),
         Some("Tokens per node: 24")
     );
     reader.keys("{Home}")?;
-    reader.shows(&edited(&more, Edit::set("vnodes", 1)))?;
+    reader.shows(&edited(&more, Edit::written("vnodes", 1)))?;
     assert_eq!(reader.focus()?, "vnodes");
     reader.keys("{Control+z}")?;
     reader.shows(&more)?;
@@ -153,7 +153,7 @@ fn each_arrow_key_press_on_the_slider_can_be_undone() -> Outcome {
     reader.keys("{Control+Shift+z}")?;
     reader.shows(&more)?;
     reader.keys("{Control+y}")?;
-    reader.shows(&edited(&more, Edit::set("vnodes", 1)).after(&Action::Drop))
+    reader.shows(&edited(&more, Edit::written("vnodes", 1)).after(&Action::Drop))
 }
 
 #[test]

@@ -97,10 +97,10 @@ fn every_edit_shows_its_effect_and_can_be_undone() -> Outcome {
     let four = edited(&five, Edit::RemoveNode(NodeId(5)));
     reader.shows(&four)?;
     reader.press("more")?;
-    let copies = edited(&four, Edit::set("rf", 4));
+    let copies = edited(&four, Edit::written("rf", 4));
     reader.shows(&copies)?;
     reader.choose("hash", "murmur3-cassandra")?;
-    let hash = edited(&copies, Edit::set("hash", "murmur3-cassandra"));
+    let hash = edited(&copies, Edit::written("hash", "murmur3-cassandra"));
     reader.shows(&hash)?;
     for before in [&copies, &four, &five, &start] {
         reader.press("undo")?;
@@ -232,7 +232,7 @@ fn a_typed_key_is_traced_in_text_and_picture() -> Outcome {
     field.clear()?;
     field.type_keys("user:alice\u{e007}")?;
     let text = quorate_model::scenario::Text::new("user:alice").expect("a text");
-    let state = edited(&State::open("v=2&s=ring"), Edit::set("pick", text.escaped()));
+    let state = edited(&State::open("v=2&s=ring"), Edit::written("pick", text.escaped()));
     // A typed key is the headline, although a node has joined.
     reader.says("h1", &format!("{}.", quorate_figures::ring::walk_title(state.run())))?;
     reader.says(".centre .replicas", "user:alice")?;

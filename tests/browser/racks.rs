@@ -116,7 +116,7 @@ fn pressing_a_node_rack_or_data_centre_toggles_its_power() -> Outcome {
         shows(&reader, &state).map_err(|failure| Failure::new(format!("after {part}: {failure:?}")))?;
     }
     reader.press("all-on")?;
-    state = edited(&state, Edit::set("down", "none"));
+    state = edited(&state, Edit::written("down", "none"));
     shows(&reader, &state)?;
     assert_eq!(reader.find("button[name=all-on]")?.property("disabled")?, true);
     for (part, unit) in [("r1", rack(1)), ("n1", node(1)), ("d1", Unit::Dc(DcId(1)))] {
@@ -175,16 +175,16 @@ fn levels_can_be_chosen_by_button_or_from_the_list() -> Outcome {
         ))
     };
     reader.reveal("input[name=level][value=ONE]")?.click()?;
-    let one = edited(&start, Edit::set("level", "one"));
+    let one = edited(&start, Edit::written("level", "one"));
     shows(&reader, &one)?;
     choose("LOCAL_QUORUM in d2")?;
-    let local = edited(&one, Edit::set("level", "local-quorum.d2"));
+    let local = edited(&one, Edit::written("level", "local-quorum.d2"));
     shows(&reader, &local)?;
     choose("EACH_QUORUM")?;
-    let each = edited(&local, Edit::set("level", "each-quorum"));
+    let each = edited(&local, Edit::written("level", "each-quorum"));
     shows(&reader, &each)?;
     reader.reveal("input[name=level][value=ALL]")?.click()?;
-    let all = edited(&each, Edit::set("level", "all"));
+    let all = edited(&each, Edit::written("level", "all"));
     shows(&reader, &all)?;
     assert_eq!(reader.js("return document.querySelector('[name=level-other]').value")?, "");
     reader.press("undo")?;
@@ -209,7 +209,7 @@ fn controls_change_placement_copies_nodes_and_racks() -> Outcome {
     let kraft = edited(&fewer, Edit::Place(PlacementKind::Kraft));
     shows(&reader, &kraft)?;
     reader.reveal(".copies button[name=fewer]")?.click()?;
-    let two = edited(&kraft, Edit::set("rf", 2));
+    let two = edited(&kraft, Edit::written("rf", 2));
     shows(&reader, &two)?;
     let mut state = two;
     let last = |state: &State| state.scenario().now().nodes().last().map_or(NodeId(0), |node| node.id);
@@ -227,10 +227,10 @@ fn controls_change_placement_copies_nodes_and_racks() -> Outcome {
         shows(&reader, &state).map_err(|failure| Failure::new(format!("after {name}: {failure:?}")))?;
     }
     reader.choose("parts", "'60'")?;
-    state = edited(&state, Edit::set("parts", 60));
+    state = edited(&state, Edit::written("parts", 60));
     shows(&reader, &state)?;
     reader.reveal(".isr button[name=more]")?.click()?;
-    state = edited(&state, Edit::set("isr", 2));
+    state = edited(&state, Edit::written("isr", 2));
     shows(&reader, &state)?;
     reader.check_access()?;
     reader.check()
@@ -323,26 +323,26 @@ fn the_sentence_switches_between_ring_and_racks_and_keeps_tracing_the_key() -> O
         || reader.js("return [!!document.querySelector('svg.ring'), !!document.querySelector('svg.racks')]");
     assert_eq!(there()?, json!([true, true]));
     reader.reveal("input[name=side-by-side]")?.click()?;
-    let of_racks = edited(&start, Edit::set("show", "racks"));
+    let of_racks = edited(&start, Edit::written("show", "racks"));
     shows(&reader, &of_racks)?;
     assert_eq!(there()?, json!([false, true]));
     reader.view("ring")?;
-    let of_ring = edited(&of_racks, Edit::set("show", "ring"));
+    let of_ring = edited(&of_racks, Edit::written("show", "ring"));
     reader.shows(&of_ring)?;
     assert_eq!(there()?, json!([true, false]));
     reader.reveal("input[name=side-by-side]")?.click()?;
-    let of_both = edited(&of_ring, Edit::set("show", "ring_racks"));
+    let of_both = edited(&of_ring, Edit::written("show", "ring_racks"));
     shows(&reader, &of_both)?;
     assert_eq!(there()?, json!([true, true]));
     let field = reader.reveal("[name=key]")?;
     field.clear()?;
     field.type_keys("user:alice\u{e007}")?;
-    let alice = edited(&of_both, Edit::set("pick", "user-3Aalice"));
+    let alice = edited(&of_both, Edit::written("pick", "user-3Aalice"));
     shows(&reader, &alice)?;
     let at = racks(&alice).followed().expect("a partition");
     reader.says("section.why p", &quorate_figures::racks::text::copies_of(racks(&alice), at))?;
     reader.view("ring")?;
-    let of_ring = edited(&alice, Edit::set("show", "ring"));
+    let of_ring = edited(&alice, Edit::written("show", "ring"));
     reader.shows(&of_ring)?;
     reader.says(".why", &quorate_figures::ring::why_text(of_ring.run()))?;
     reader.check()

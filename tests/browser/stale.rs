@@ -58,11 +58,11 @@ fn the_sentence_and_suggestions_change_the_settings_and_the_address() -> Outcome
     let start = State::open(DISK);
     let reader = Reader::open(DISK)?;
     reader.pick("Write quorum", "2")?;
-    let two = edited(&start, Edit::set("w1", 2));
+    let two = edited(&start, Edit::written("w1", 2));
     shows(&reader, &two)?;
     reader.says(".published", "The paper says 43.3 ms")?;
     reader.pick("Read quorum", "2")?;
-    let both = edited(&two, Edit::set("r1", 2));
+    let both = edited(&two, Edit::written("r1", 2));
     reader.says("h1", "No stale reads: every read sees the write.")?;
     shows(&reader, &both)?;
     reader.press("undo")?;
@@ -98,7 +98,7 @@ fn results_are_the_same_with_and_without_a_worker() -> Outcome {
     let start = State::open(DISK);
     let reader = Reader::open(DISK)?;
     reader.choose("trials", "'1000000'")?;
-    let many = edited(&start, Edit::set("trials", 1_000_000));
+    let many = edited(&start, Edit::written("trials", 1_000_000));
     shows(&reader, &many)?;
     assert_eq!(reader.js(&format!("return {IS_BY_WORKER}"))?, true);
     reader.follow(DISK)?;
@@ -158,7 +158,7 @@ fn the_worker_still_runs_after_a_panic() -> Outcome {
     reader.rest()?;
     reader.follow_here(DISK)?;
     reader.choose("trials", "'1000000'")?;
-    shows(&reader, &edited(&State::open(DISK), Edit::set("trials", 1_000_000)))?;
+    shows(&reader, &edited(&State::open(DISK), Edit::written("trials", 1_000_000)))?;
     assert_eq!(reader.js(&format!("return {IS_BY_WORKER}"))?, true);
     Ok(())
 }

@@ -39,7 +39,7 @@ fn clock_is_at(reader: &Reader, at_ns: u64) -> Outcome {
 fn shows(reader: &Reader, state: &State) -> Outcome {
     let playback = playback(state);
     if state.scenario().is_drawn_to_scale() {
-        clock_is_at(reader, state.scenario().experiment().moment_ns())?;
+        clock_is_at(reader, state.scenario().moment_ns())?;
     } else {
         reader.wait_for(".on-stage .poke, .told [role=listitem]")?;
     }

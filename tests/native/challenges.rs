@@ -117,11 +117,13 @@ fn a_page_keeps_to_the_rules_and_knows_the_way_back() {
     let waiting = State::open(&posed.address());
     assert_eq!(waiting.after(&crash("30.kill.n1")).refusal(), Some("the challenge is still loading"));
     let state = waiting.after(&Action::AddReferee(&REFEREE));
-    for edit in [Edit::set("until", "1s"), Edit::AddNode, Edit::RemoveLine(0), Edit::set("ack", "sync")] {
+    for edit in
+        [Edit::written("until", "1s"), Edit::AddNode, Edit::RemoveLine(0), Edit::written("ack", "sync")]
+    {
         let after = state.after(&Action::Edit(edit.clone()));
         assert!(after.refusal().is_some() && after.scenario() == &posed, "{edit:?}");
     }
-    let played = state.after(&crash("390.kill.n1")).after(&Action::Edit(Edit::set("picture", "story")));
+    let played = state.after(&crash("390.kill.n1")).after(&Action::Edit(Edit::written("picture", "story")));
     let reopened = parse(&played.scenario().address()).scenario;
     assert_eq!(
         (reopened.setting("do").as_str(), reopened.setting("until")),

@@ -51,7 +51,7 @@ fn a_system_brings_the_same_through_a_text_a_link_and_an_edit() {
         for start in ["v=2", "v=1", "v=1&model=3"] {
             assert_eq!(brought(&open(&format!("{start}&s=blank&sys={id}"))), typed, "{id}");
         }
-        let chosen = open(&format!("v=2&{ELASTICSEARCH}")).with_edit(&Edit::set("sys", &id)).unwrap();
+        let chosen = open(&format!("v=2&{ELASTICSEARCH}")).with_edit(&Edit::written("sys", &id)).unwrap();
         assert_eq!(brought(&chosen), typed, "{id}");
         assert!(!chosen.params().contains("timeout="), "{}", chosen.params());
     }
@@ -82,7 +82,7 @@ fn a_link_with_model_4_or_5_keeps_what_its_author_saw_and_says_so_from_now_on() 
 #[test]
 fn the_readers_own_timeout_stays_with_another_system() {
     let own = open(&format!("v=2&{ELASTICSEARCH}&timeout=7s"));
-    assert_eq!(brought(&own.with_edit(&Edit::set("sys", "postgresql")).unwrap()), ["7s", "off"]);
+    assert_eq!(brought(&own.with_edit(&Edit::written("sys", "postgresql")).unwrap()), ["7s", "off"]);
 }
 
 /// The page that an old address leads to, and the values of these settings there.

@@ -109,7 +109,7 @@ fn the_examples_about_a_new_shard_and_a_new_partition_show_what_moves() {
 #[test]
 fn a_number_of_keys_is_still_a_number() {
     let scenario = from_text("keys: 2,000").scenario.expect("a scenario");
-    assert_eq!((scenario.keys().count(), scenario.named_keys.len()), (2_000, 0));
+    assert_eq!((scenario.keys().count(), scenario.view().named_keys.len()), (2_000, 0));
 }
 
 #[test]

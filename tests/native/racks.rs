@@ -57,7 +57,7 @@ fn trouble(racks: &Racks) -> u32 {
 
 #[test]
 fn nodes_racks_and_data_centres_can_be_switched_off_and_on() {
-    let all = after(&start("two-dcs"), &[Edit::set("down", "none")]);
+    let all = after(&start("two-dcs"), &[Edit::written("down", "none")]);
     assert_eq!((off(&all), on(&all).len()), (vec![], 12));
     for (unit, left) in
         [(node(4), 11), (rack(2), 10), (dc(2), 6), (Unit::Area(quorate_model::util::AreaId(1)), 0)]
@@ -74,12 +74,12 @@ fn nodes_racks_and_data_centres_can_be_switched_off_and_on() {
 
 #[test]
 fn a_node_in_a_stopped_rack_can_be_started_alone() {
-    let dark = after(&start("two-dcs"), &[Edit::set("down", "none"), Edit::Power(rack(2), false)]);
+    let dark = after(&start("two-dcs"), &[Edit::written("down", "none"), Edit::Power(rack(2), false)]);
     let one = after(&dark, &[Edit::Power(node(3), true)]);
     assert_eq!((off(&one), racks(&one).has_power(rack(2))), (vec![node(4)], true));
     let both = after(&one, &[Edit::Power(node(4), true)]);
     assert_eq!(off(&both), []);
-    let dark = after(&start("two-dcs"), &[Edit::set("down", "none"), Edit::Power(dc(1), false)]);
+    let dark = after(&start("two-dcs"), &[Edit::written("down", "none"), Edit::Power(dc(1), false)]);
     let one = after(&dark, &[Edit::Power(rack(3), true)]);
     assert_eq!(off(&one), [1, 2, 3, 4].map(node));
     let one = after(&dark, &[Edit::Power(node(6), true)]);
@@ -90,7 +90,7 @@ fn a_node_in_a_stopped_rack_can_be_started_alone() {
 fn a_stopped_node_stays_off_when_its_rack_restarts() {
     let dark = after(
         &start("two-dcs"),
-        &[Edit::set("down", "none"), Edit::Power(node(3), false), Edit::Power(rack(2), false)],
+        &[Edit::written("down", "none"), Edit::Power(node(3), false), Edit::Power(rack(2), false)],
     );
     assert_eq!(off(&dark), [rack(2), node(3)]);
     let back = after(&dark, &[Edit::Power(rack(2), true)]);
@@ -101,7 +101,7 @@ fn a_stopped_node_stays_off_when_its_rack_restarts() {
 fn starting_a_rack_starts_its_individually_stopped_nodes_if_all_are_off() {
     let dark = after(
         &start("two-dcs"),
-        &[Edit::set("down", "none"), Edit::Power(node(3), false), Edit::Power(node(4), false)],
+        &[Edit::written("down", "none"), Edit::Power(node(3), false), Edit::Power(node(4), false)],
     );
     assert!(!racks(&dark).has_power(rack(2)));
     let back = after(&dark, &[Edit::Power(rack(2), true)]);
@@ -115,7 +115,7 @@ fn starting_a_rack_starts_its_individually_stopped_nodes_if_all_are_off() {
 
 #[test]
 fn a_new_rack_gets_as_many_nodes_as_the_largest() {
-    let all = after(&start("two-dcs"), &[Edit::set("down", "none")]);
+    let all = after(&start("two-dcs"), &[Edit::written("down", "none")]);
     let more = after(&all, &[Edit::AddRack(DcId(2))]);
     let new = Site { area: Site::FIRST.area, dc: DcId(2), rack: RackId(7) };
     let sites = more.scenario().now().sites();
@@ -146,9 +146,9 @@ fn edits_also_apply_to_the_cluster_being_compared() {
     let done = [
         Edit::Power(node(5), false),
         Edit::AddNode,
-        Edit::set("rf", 2),
-        Edit::set("parts", 12),
-        Edit::set("isr", 1),
+        Edit::written("rf", 2),
+        Edit::written("parts", 12),
+        Edit::written("isr", 1),
         Edit::Rename(Unit::Node(NodeId(3)), Text::new("third").expect("a text")),
     ];
     let after_all = after(&compared, &done);
@@ -181,7 +181,7 @@ fn copies_are_distributed_over_data_centres_and_back() {
 
 #[test]
 fn the_level_of_a_removed_data_centre_moves_to_the_first() {
-    let local = after(&start("local-quorum"), &[Edit::set("level", "local-quorum.d2")]);
+    let local = after(&start("local-quorum"), &[Edit::written("level", "local-quorum.d2")]);
     assert_eq!(local.scenario().level_dc(), DcId(2));
     let sites = local.scenario().now().sites();
     let gone: Vec<Edit> = sites.into_iter().filter(|site| site.dc == DcId(2)).map(Edit::RemoveRack).collect();
@@ -255,12 +255,12 @@ fn every_edit_can_be_undone_and_redone_exactly() {
         Edit::AddNode,
         Edit::Place(PlacementKind::Kafka),
         Edit::Compare(Some(PlacementKind::Random)),
-        Edit::set("seed", 5),
-        Edit::set("level", "all"),
-        Edit::set("rf", 2),
+        Edit::written("seed", 5),
+        Edit::written("level", "all"),
+        Edit::written("rf", 2),
         Edit::RemoveRack(Site::FIRST),
-        Edit::set("down", "none"),
-        Edit::set("nodes", 8),
+        Edit::written("down", "none"),
+        Edit::written("nodes", 8),
         Edit::Preset(preset::find("node-loss").expect("an example")),
     ];
     let mut states = vec![start("kafka-racks")];
@@ -317,38 +317,38 @@ fn edit(scenario: &Scenario, (kind, a, b): (u8, u32, u32)) -> Edit {
     match kind % 26 {
         0..=3 => Edit::Power(unit, false),
         4..=5 => Edit::Power(unit, true),
-        6 => Edit::set("down", "none"),
+        6 => Edit::written("down", "none"),
         7 => Edit::AddNode,
         8 => Edit::RemoveNode(id),
         9 => Edit::AddRack(dc),
         10 => Edit::RemoveRack(site),
         11..=12 => Edit::Place(placement),
         13 => Edit::Compare((!a.is_multiple_of(4)).then_some(placement)),
-        14 => Edit::set("nodes", 1 + b % 15),
-        15 => Edit::set("rf", 1 + b % 4),
+        14 => Edit::written("nodes", 1 + b % 15),
+        15 => Edit::written("rf", 1 + b % 4),
         16 => Edit::ReplicasIn(dc, b % 4),
-        17 => Edit::set("parts", 1 + b % 30),
-        18 => Edit::set("seed", b),
-        19 => Edit::set("level", Level::all(1)[b as usize % 11].id()),
-        20 => Edit::set("show", ["ring", "racks", "ring_racks"][b as usize % 3]),
-        21 => Edit::set("scheme", SchemeKind::words()[b as usize % 3].0),
+        17 => Edit::written("parts", 1 + b % 30),
+        18 => Edit::written("seed", b),
+        19 => Edit::written("level", Level::all(1)[b as usize % 11].id()),
+        20 => Edit::written("show", ["ring", "racks", "ring_racks"][b as usize % 3]),
+        21 => Edit::written("scheme", SchemeKind::words()[b as usize % 3].0),
         22 => [
             Edit::Rename(Unit::Node(id), text("x")),
             Edit::Weigh(id, 50 + 50 * (b % 3)),
-            Edit::set("isr", 1 + b % 3),
+            Edit::written("isr", 1 + b % 3),
         ][a as usize % 3]
             .clone(),
         23 => [
-            Edit::set("vnodes", 1 + b % 5),
-            Edit::set("hash", HashFn::ALL[b as usize % HashFn::ALL.len()].id()),
+            Edit::written("vnodes", 1 + b % 5),
+            Edit::written("hash", HashFn::ALL[b as usize % HashFn::ALL.len()].id()),
         ][a as usize % 2]
             .clone(),
         24 => [
-            Edit::set("pick", text("k").escaped()),
+            Edit::written("pick", text("k").escaped()),
             Edit::GenerateKeys(Generated { count: b % 99, prefix: text("k"), seed: 1 }),
         ][a as usize % 2]
             .clone(),
-        _ => Edit::set(["racks", "dcs", "areas"][a as usize % 3], 1 + b % 3),
+        _ => Edit::written(["racks", "dcs", "areas"][a as usize % 3], 1 + b % 3),
     }
 }
 
@@ -383,7 +383,7 @@ fn the_effect_of_one_more_failure_matches_trying_each_node() {
 /// Also tries every pair of nodes failing at the same moment.
 #[test]
 fn redis_cluster_without_a_majority_of_its_masters_is_down() {
-    let start = after(&start("redis-cluster"), &[Edit::set("down", "none")]);
+    let start = after(&start("redis-cluster"), &[Edit::written("down", "none")]);
     let outage = |nodes: &[u32]| {
         let off: Vec<Unit> = nodes.iter().map(|number| node(*number)).collect();
         racks(&start).with_only_off(&off).outage()
@@ -395,7 +395,7 @@ fn redis_cluster_without_a_majority_of_its_masters_is_down() {
     let breaking = pairs.iter().filter(|pair| outage(&pair[..]).is_some()).count() as u64;
     let counted = racks(&start).failure_sets().and_then(|sets| sets.pairs).expect("pairs");
     assert_eq!((counted.breaking, counted.total, breaking), (6, 15, 6));
-    let dark = after(&start, &[Edit::set("down", "n1-n2-n3")]);
+    let dark = after(&start, &[Edit::written("down", "n1-n2-n3")]);
     assert_eq!(racks(&dark).count(Health::Unavailable), 3);
     assert!(racks(&dark).level_availability().iter().all(|held| (held.readable, held.writable) == (0, 0)));
 }

@@ -85,7 +85,7 @@ fn no_code_that_words_a_headline_chooses_its_fact_or_names_a_cause() {
 #[test]
 fn settings_are_named_by_their_constants() {
     const CALLS: [&str; 8] = [
-        "Edit::set(",
+        "Edit::written(",
         "Edit::set_item(",
         "Edit::Replay(",
         ".setting(",

@@ -169,7 +169,7 @@ fn a_client_counts_its_answers_on_a_phone_too() {
 fn a_press_beyond_a_limit_is_refused() {
     let lines: Vec<String> = (0..limit::SCRIPT_LINES).map(|at| format!("{}.heal", at + 1)).collect();
     let full = scenario_at("v=2&s=blank&repl=leader&show=time&until=3s")
-        .with_edit(&Edit::set("do", lines.join("_")))
+        .with_edit(&Edit::written("do", lines.join("_")))
         .unwrap();
     let full = Staged::new(full).unwrap();
     let crash = &full.choices(Part::Actor(0, node(&full, 1)), full.stage.fact())[0];

@@ -39,7 +39,7 @@ fn words(text: &str) -> String {
 fn told(text: &str, followed: Option<u32>) -> Vec<String> {
     let scenario = followed
         .into_iter()
-        .fold(read(text), |it, number| it.with_edit(&Edit::set("follow", number)).expect("an event"));
+        .fold(read(text), |it, number| it.with_edit(&Edit::written("follow", number)).expect("an event"));
     let story = Told::new(&scenario).expect("a story").story;
     let rows = story.rows(MAX_ROWS, &Pins::default()).into_iter().map(|row| {
         let mark = if row.beat.weight == Weight::Fact { "! " } else { "" };
@@ -298,7 +298,7 @@ fn the_last_change_of_a_scenario_without_an_example_is_told() {
             .collect::<Vec<_>>()
     };
     for (edit, told) in [
-        (Edit::set("set", "none"), "You set acks = all, so invoice=18 isn’t lost."),
+        (Edit::written("set", "none"), "You set acks = all, so invoice=18 isn’t lost."),
         (Edit::RemoveLine(0), "You removed "),
     ] {
         let found = causes(edit);

@@ -48,14 +48,14 @@ impl Knob {
                 chosen.set(key, value).ok()?;
                 return retuned(setup, &chosen);
             }
-            Knob::General(key, value) => vec![Edit::set(key, value)],
+            Knob::General(key, value) => vec![Edit::written(key, value)],
             Knob::Nodes(count) => {
                 let has_site_per_node =
                     setup.now().dcs().len() == setup.now().nodes().len() && setup.now().dcs().len() > 1;
-                let sites = has_site_per_node.then(|| Edit::set(key::DCS, count));
-                [Edit::set(key::NODES, count)].into_iter().chain(sites).collect()
+                let sites = has_site_per_node.then(|| Edit::written(key::DCS, count));
+                [Edit::written(key::NODES, count)].into_iter().chain(sites).collect()
             }
-            Knob::Copies(count) => vec![Edit::set(key::RF, count)],
+            Knob::Copies(count) => vec![Edit::written(key::RF, count)],
         };
         Some(setup.with_edits(&edits).ok()?.without_earlier_cluster())
     }
@@ -64,7 +64,7 @@ impl Knob {
 /// A setup with other settings of its system. If the reader has written one of them as a general line, that line changes.
 pub fn retuned(setup: &Scenario, chosen: &SystemConfig) -> Option<Scenario> {
     let [_, settings] = chosen.address();
-    let with = |settings: &str| setup.with_edit(&Edit::set(key::SET, settings)).ok();
+    let with = |settings: &str| setup.with_edit(&Edit::written(key::SET, settings)).ok();
     let (plain, changed) = (with(&setup.setting(key::SET))?, with(&settings)?);
     let (mut effects, written) = (plain.edits_towards(&changed), plain.edits_towards(setup));
     effects.retain(|edit| !is_choice_of_settings(edit));
@@ -77,7 +77,7 @@ pub fn retuned(setup: &Scenario, chosen: &SystemConfig) -> Option<Scenario> {
 
 /// A system's settings as a setup has them. A general line such as `write level: one` replaces the setting that says the same.
 pub fn as_written(setup: &Scenario, chosen: &SystemConfig) -> SystemConfig {
-    let with = |chosen: &SystemConfig| setup.with_edit(&Edit::set(key::SET, &chosen.address()[1])).ok();
+    let with = |chosen: &SystemConfig| setup.with_edit(&Edit::written(key::SET, &chosen.address()[1])).ok();
     let distance = |chosen: &SystemConfig| {
         let differences = with(chosen)?.edits_towards(setup);
         Some(differences.iter().filter(|edit| !is_choice_of_settings(edit)).count())

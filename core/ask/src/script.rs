@@ -69,8 +69,8 @@ impl Script {
     pub(crate) fn scenario(&self, setup: &Scenario) -> Option<Scenario> {
         let mut lines: Vec<ScriptLine> = self.steps.iter().map(|step| step.line.clone()).collect();
         lines.order_by_key(|line| line.at_ns);
-        let until = Edit::set(key::UNTIL, self.until_ns.div_ceil(MS).to_string() + "ms");
-        let mut edits = self.settings.iter().map(|(key, value)| Edit::set(key, value)).chain([until]);
+        let until = Edit::written(key::UNTIL, self.until_ns.div_ceil(MS).to_string() + "ms");
+        let mut edits = self.settings.iter().map(|(key, value)| Edit::written(key, value)).chain([until]);
         edits.try_fold(setup.with_script(lines), |scenario, edit| scenario.with_edit(&edit).ok())
     }
 

@@ -135,13 +135,13 @@ impl Shrinker<'_> {
             [(ANN, "Ann"), (BEN, "Ben")].into_iter().filter(|(id, _)| clients().any(|used| used == *id));
         let mut edits: Vec<Edit> = names.map(|(id, name)| Edit::set_item(key::NAMES, id, name)).collect();
         if let Some(expected) = expectation(self.symptom).filter(|_| played.merges().is_none()) {
-            edits.push(Edit::set(key::EXPECT, expected));
+            edits.push(Edit::written(key::EXPECT, expected));
         } else if self.symptom != Symptom::Overwritten || played.merges().is_none() {
             let line = lines.iter().position(|line| is_sent_by(line, trace.operation(request), trace))?;
-            edits.push(Edit::set(key::FOLLOW, line + 1));
+            edits.push(Edit::written(key::FOLLOW, line + 1));
         }
         if self.script.settings.iter().any(|(key, _)| *key == key::GRACE) {
-            edits.push(Edit::set(key::SAY, caption(SHORTENED)));
+            edits.push(Edit::written(key::SAY, caption(SHORTENED)));
         }
         let named = |scenario: Scenario, edit: &Edit| scenario.with_edit(edit).unwrap_or(scenario);
         Some(edits.iter().fold(scenario.clone(), named).without_earlier_cluster())

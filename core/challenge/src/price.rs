@@ -34,7 +34,7 @@ pub enum Measure {
 pub(crate) fn placed(design: &Scenario) -> Run {
     Run::with(
         Engines::RACKS,
-        design.with_edit(&Edit::set(key::SHOW, "racks")).unwrap_or_else(|_| design.clone()),
+        design.with_edit(&Edit::written(key::SHOW, "racks")).unwrap_or_else(|_| design.clone()),
     )
 }
 

@@ -44,7 +44,13 @@ pub(crate) fn address(params: &str) -> Upgraded<'_> {
         return Upgraded { params: params.into(), unchanged: &[] };
     }
     let kept = params.split('&').filter(|field| !field.starts_with("model="));
-    let fields: Vec<&str> = kept.map(|field| if field == "v=1" { "v=2" } else { field }).collect();
+    let respelt = |field| match field {
+        "v=1" => "v=2",
+        // This was a key like any other.
+        "pick=none" if is_first_version => "pick=-6Eone",
+        _ => field,
+    };
+    let fields: Vec<&str> = kept.map(respelt).collect();
     let has_chosen = is_first_version && matches!(model, Some("4" | "5"));
     Upgraded {
         params: fields.join("&").into(),
@@ -267,7 +273,7 @@ fn search_link(address: &str) -> String {
 
     let changes = query.split('&').filter_map(|field| field.strip_prefix("set=")?.split_once('.'));
     let change =
-        |scenario: Scenario, (key, value)| scenario.with_edit(&Edit::set(key, value)).unwrap_or(scenario);
+        |scenario: Scenario, (key, value)| scenario.with_edit(&Edit::written(key, value)).unwrap_or(scenario);
     let scenario = changes.take(MOST_CHANGES).fold(parse(&start).scenario, change);
 
     let guarantee = field(query, "guarantee").unwrap_or(first_guarantee);

@@ -56,7 +56,7 @@ pub static ELECTIONS: Finder = Finder {
 
 impl Finder {
     /// The finder for the first setup of a scenario. It links all of them.
-    pub const fn of(scenario: &Scenario) -> &'static Finder {
+    pub fn of(scenario: &Scenario) -> &'static Finder {
         match scenario.experiment().replication() {
             Replication::Single | Replication::Leader | Replication::Leaderless => &REPLICAS,
             Replication::Multi => &LEADERS,

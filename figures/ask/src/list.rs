@@ -121,7 +121,7 @@ fn expectations(survey: &Survey) -> Option<Element> {
         let class = is_met.map_or("", |is_met| if is_met { "met" } else { "unmet" });
         Some(tag("li", class).with_text(setup + &words::never(never, is_met, answer)))
     };
-    let nevers = survey.question.scenario.nevers.iter().filter(|_| survey.is_listed());
+    let nevers = survey.question.scenario.questions().nevers.iter().filter(|_| survey.is_listed());
     let items: Vec<Element> =
         nevers.flat_map(|never| columns.iter().filter_map(|column| item(*never, column))).collect();
     (!items.is_empty()).then(|| tag("ul", "nevers").children(items))

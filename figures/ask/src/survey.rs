@@ -70,7 +70,7 @@ impl Survey {
         let titles = words::titles(&question.scenario, &setups);
         let column = |(title, setup)| Column { title, setup, study: None, answers: Vec::new() };
         let columns = Rc::new(RefCell::new(titles.into_iter().zip(setups).map(column).collect::<Vec<_>>()));
-        let chosen = match question.scenario.wanted {
+        let chosen = match question.scenario.questions().wanted {
             Some(Wanted::Row(symptom)) => Some(Row { symptom, column: 0 }),
             Some(Wanted::List) | None => None,
         };

@@ -87,7 +87,7 @@ pub struct TimeGrip {
 impl Grip for TimeGrip {
     fn drag(&self, _: Point, (x, y): Point) -> Move {
         let at_ns = snap_ns(self.axis.at_ns(if self.is_across { x } else { y }), self.axis.until_ns());
-        Move::of(Edit::set(self.key, format!("{at_ns}ns")))
+        Move::of(Edit::written(self.key, format!("{at_ns}ns")))
     }
 
     /// On a board, the arrow keys go from mark to mark, and the menu has the steps.

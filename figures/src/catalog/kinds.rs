@@ -224,7 +224,7 @@ impl Kind {
 
 /// A setting that can't be made is left as it is. The view's check decides whether that matters.
 fn set(scenario: Scenario, key: &str, value: &str) -> Scenario {
-    scenario.with_edit(&Edit::set(key, value)).unwrap_or(scenario)
+    scenario.with_edit(&Edit::written(key, value)).unwrap_or(scenario)
 }
 
 /// Lowers the number of copies to that of the nodes, and W and R to that of the copies.

@@ -211,7 +211,7 @@ fn of_view(view: &'static crate::view::View, run: &Run, drawing: Drawing) -> Opt
 fn first_key_versions(run: &Run, drawing: Drawing) -> Option<Element> {
     let trace = run.simulations()?.all().ok()?.first()?.trace();
     let (_, first) = trace.versions.iter().next()?;
-    let now_ns = drawing.at_ns.unwrap_or_else(|| run.scenario().experiment().moment_ns());
+    let now_ns = drawing.at_ns.unwrap_or_else(|| run.scenario().moment_ns());
     let history = versions::KeyHistory { trace, spans: &Spans::new(trace), key: first.key, now_ns };
     versions::versions(history, drawing.size.width)
 }

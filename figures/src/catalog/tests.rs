@@ -96,7 +96,7 @@ fn a_fix_removes_its_obstacle() {
         ("v=2&s=pbs-disk&wars=own&link=all.table.aws-2013", Pane::Stale),
     ] {
         let view = VIEWS.into_iter().find(|view| view.pane == pane).expect("a view");
-        let start = parse(address).scenario.with_edit(&Edit::set("show", view.id())).expect(address);
+        let start = parse(address).scenario.with_edit(&Edit::written("show", view.id())).expect(address);
         let obstacle = (view.check)(&Run::new(start.clone())).expect_err(address);
         let Choice { label, edits } = obstacle.fix.expect(address);
         let fixed = edits.iter().try_fold(start, |scenario, edit| scenario.with_edit(edit)).expect(&label);

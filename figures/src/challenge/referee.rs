@@ -44,7 +44,7 @@ fn ruled(challenge: &Challenge, before: &Scenario, after: &Scenario) -> Result<S
     if challenge.allowed(before).is_err() {
         answer = challenge.design(&challenge.options(&answer), &answer)?;
     }
-    let at_end = after.with_edit(&Edit::set(key::AT, "end"));
+    let at_end = after.with_edit(&Edit::written(key::AT, "end"));
     Ok(challenge.posed(challenge.allowed(&answer)?, at_end.as_ref().unwrap_or(after)))
 }
 

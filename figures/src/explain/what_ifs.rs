@@ -133,7 +133,7 @@ impl Words<'_> {
         let is_sequence = super::has_story(self.pane);
         let alternative = match &what_if.proposal {
             Proposal::Cure(key::PLACE, value) => {
-                return vec![Edit::Compare(None), Edit::set(&key::of(key::PLACE, 2), value)];
+                return vec![Edit::Compare(None), Edit::written(&key::of(key::PLACE, 2), value)];
             }
             Proposal::Cure(key::SET, value) => {
                 let mut edits = self.scenario.retuning(what_if.lane, value);
@@ -148,7 +148,7 @@ impl Words<'_> {
                 return self.scenario.edits_towards(&what_if.scenario);
             }
             Proposal::Cure(key, value) if is_sequence => Alternative::With((*key).into(), value.clone()),
-            Proposal::Cure(key, value) => return vec![Edit::set(key, value)],
+            Proposal::Cure(key, value) => return vec![Edit::written(key, value)],
             Proposal::Without(suspect) => {
                 return Suspect::removal(std::slice::from_ref(suspect), self.scenario, what_if.lane);
             }
@@ -160,7 +160,7 @@ impl Words<'_> {
     pub(super) fn beside(&self, alternative: &Alternative, lane: usize) -> Vec<Edit> {
         let alone =
             if self.scenario.modes().len() > 1 { modes::keep(self.scenario, lane) } else { Vec::new() };
-        [alone, vec![Edit::set(key::WHATIF, alternative.words())]].concat()
+        [alone, vec![Edit::written(key::WHATIF, alternative.words())]].concat()
     }
 }
 

@@ -18,7 +18,7 @@ impl Options {
     pub(super) fn with_words_of(&self, results: &Results) -> Options {
         let scenario = results.run.scenario();
         let authors =
-            AuthorsWords { has_headline: scenario.headline.is_some(), notes: scenario.named_notes() };
+            AuthorsWords { has_headline: scenario.view().headline.is_some(), notes: scenario.named_notes() };
         Options {
             headline: self.headline.clone().or_else(|| authors_headline(results)),
             authors,
@@ -33,7 +33,7 @@ impl Options {
         headline: Option<&str>,
         picture: Option<&str>,
     ) -> Result<(), (&'static str, String)> {
-        let line = results.run.scenario().headline.as_ref().map(AuthorsHeadline::words);
+        let line = results.run.scenario().view().headline.as_ref().map(AuthorsHeadline::words);
         let headline = headline.or(line);
         if headline.or(picture).is_none() {
             return Ok(());
@@ -57,7 +57,7 @@ impl Options {
 
 /// The scenario's own headline with its numbers. Empty for `headline: none`.
 pub fn authors_headline(results: &Results) -> Option<String> {
-    let words = results.run.scenario().headline.as_ref()?.words();
+    let words = results.run.scenario().view().headline.as_ref()?.words();
     let filled = words
         .contains('{')
         .then(|| Embedded::new(results.clone(), results.run.scenario().clone()).fill(words).ok());

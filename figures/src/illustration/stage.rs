@@ -15,9 +15,8 @@ const LARGEST_BYTES: usize = 300_000;
 /// The instant of a still. An example's own instant belongs to its diagram, so it gets the fact, as the end of the run does.
 fn still_ns(results: &Results) -> Option<u64> {
     let scenario = results.run.scenario();
-    Some(results.at_ns).filter(|ns| {
-        *ns < scenario.experiment().until_ns() && Some(*ns) != scenario.example().experiment().at_ns()
-    })
+    Some(results.at_ns)
+        .filter(|ns| *ns < scenario.experiment().until_ns() && Some(*ns) != scenario.example().view().at_ns)
 }
 
 /// The stage alone, at the instant of the results. `None` unless they have a replicated run.

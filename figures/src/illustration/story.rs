@@ -35,7 +35,7 @@ pub fn story_picture(results: &Results, pins: &Pins, (width, height): (f64, f64)
 pub(super) fn words(view: &View, results: &Results) -> (Headline, Vec<String>) {
     let at_ns = results.run.scenario().experiment().until_ns();
     let headline = view.whole_headline(&Results { at_ns, ..results.clone() });
-    let is_ours = results.run.scenario().headline.is_none();
+    let is_ours = results.run.scenario().view().headline.is_none();
     let lines = headline.table.iter().filter(|_| is_ours).flat_map(|table| {
         table.rows.iter().map(|SetupRow { title, cells, .. }| {
             let cells = table.heads.iter().zip(cells).filter(|(_, cell)| !cell.is_empty());

@@ -117,7 +117,7 @@ pub static ALL: &[Control] = &[
         name: "seed",
         widget: |moment, _| {
             let seed = moment.now.scenario().now().seed().wrapping_add(1);
-            Some(Widget::Button(Choice::new("Try other random numbers", [Edit::set(key::SEED, seed)])))
+            Some(Widget::Button(Choice::new("Try other random numbers", [Edit::written(key::SEED, seed)])))
         },
     },
     Control { name: "play", widget: |moment, _| Some(player(moment)) },
@@ -149,7 +149,7 @@ pub static ALL: &[Control] = &[
             Some(time_slider(
                 "Crossing the ocean takes",
                 &value_of(key::WAN, moment.now.scenario()),
-                |time| Edit::set(key::WAN, time),
+                |time| Edit::written(key::WAN, time),
             ))
         },
     },
@@ -195,7 +195,7 @@ pub static ALL: &[Control] = &[
             let value = value_of(key::DETECT, moment.now.scenario());
             let value = value.strip_prefix("timeout.")?;
             let stop = |stop: &str| {
-                Choice::new(setting_value(stop), [Edit::set(key::DETECT, format!("timeout.{stop}"))])
+                Choice::new(setting_value(stop), [Edit::written(key::DETECT, format!("timeout.{stop}"))])
             };
             Some(slider("The followers wait for", stop_of(value, &STOPS), STOPS.map(stop).into()))
         },
@@ -249,7 +249,7 @@ impl Used {
             return (control.widget)(moment, argument(control.name, &self.name)?);
         }
         let (known, _) = moment.start.vocabulary().setting(&self.name)?;
-        setting(moment, &self.name, known.label, |value| Edit::set(&self.name, value))
+        setting(moment, &self.name, known.label, |value| Edit::written(&self.name, value))
     }
 }
 
@@ -276,7 +276,7 @@ impl Widget {
             }
             Widget::Field { setting, .. } => {
                 let text = Text::new(value).map_err(|error| format!("the text {error}"))?;
-                Ok(vec![Edit::set(setting, text.escaped())])
+                Ok(vec![Edit::written(setting, text.escaped())])
             }
         }
     }
@@ -330,7 +330,7 @@ fn choices_of(
     let values: Vec<(String, String)> = unlisted_start.into_iter().chain(listed).collect();
     let chosen = values.iter().position(|(value, _)| *value == now)?;
     let choices =
-        values.into_iter().map(|(value, label)| Choice::new(label, [Edit::set(key, value)])).collect();
+        values.into_iter().map(|(value, label)| Choice::new(label, [Edit::written(key, value)])).collect();
     Some(Widget::Choices { look, label: label.into(), chosen, choices })
 }
 
@@ -342,7 +342,7 @@ fn count_slider(moment: &Moment<'_>, key: &'static str, label: &str, most: u32) 
         "rf" => cluster.replicas() as usize,
         _ => cluster.sites().len(),
     };
-    let choices = (1..=most).map(|count| Choice::new(count.to_string(), [Edit::set(key, count)]));
+    let choices = (1..=most).map(|count| Choice::new(count.to_string(), [Edit::written(key, count)]));
     slider(label, value.saturating_sub(1), choices.collect())
 }
 
@@ -351,7 +351,7 @@ fn membership(moment: &Moment<'_>, name: &str) -> Widget {
     if let Some(id) = moment.now.node(name) {
         return Widget::Button(Choice::new(format!("Remove {name}"), [Edit::RemoveNode(id)]));
     }
-    let edits = [Edit::AddNode, Edit::set(key::TOKENS, value_of(key::TOKENS, moment.start))];
+    let edits = [Edit::AddNode, Edit::written(key::TOKENS, value_of(key::TOKENS, moment.start))];
     Widget::Button(Choice::new(format!("Add {name}"), edits))
 }
 
@@ -431,10 +431,10 @@ fn spreading(moment: &Moment<'_>) -> Widget {
 /// A control that plays the run or seeks to any moment in it.
 fn player(moment: &Moment<'_>) -> Widget {
     const STEPS: u64 = 100;
-    let experiment = moment.now.scenario().experiment();
-    let (until_ns, at_ns) = (experiment.until_ns(), experiment.moment_ns());
+    let until_ns = moment.now.scenario().experiment().until_ns();
+    let at_ns = moment.now.scenario().moment_ns();
     let step = |step: u64| match until_ns * step / STEPS {
-        _ if step == STEPS => Choice::new(span(until_ns), [Edit::set(key::AT, "end")]),
+        _ if step == STEPS => Choice::new(span(until_ns), [Edit::written(key::AT, "end")]),
         at_ns => Choice::go_to(span(at_ns), at_ns),
     };
     let chosen = (at_ns.saturating_mul(STEPS) / until_ns.max(1)).min(STEPS) as usize;
@@ -465,10 +465,11 @@ fn keep_modes(start: &Scenario, modes: &[usize]) -> Vec<Edit> {
     // Addresses count modes from 1. Each kept mode is copied to its new number.
     let copy_mode = |(number, mode): (usize, &usize)| {
         let mode = (mode + 1).to_string();
-        settings()
-            .map(move |setting| Edit::set(&format!("{}{number}", setting.key), setting.write(start, &mode)))
+        settings().map(move |setting| {
+            Edit::written(&format!("{}{number}", setting.key), setting.write(start, &mode))
+        })
     };
-    [Edit::set(key::MODES, modes.len())].into_iter().chain((1..).zip(modes).flat_map(copy_mode)).collect()
+    [Edit::written(key::MODES, modes.len())].into_iter().chain((1..).zip(modes).flat_map(copy_mode)).collect()
 }
 
 /// A control for the time of a scripted event. `verbs` are in address syntax. If several events match, the last is used.

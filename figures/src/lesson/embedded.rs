@@ -23,7 +23,7 @@ pub struct Embedded {
 /// True unless a reader has changed more than the key to follow and the instant.
 pub fn is_unchanged(now: &Scenario, start: &Scenario) -> bool {
     let at_end = |scenario: &Scenario| {
-        scenario.with_edit(&Edit::set(key::AT, "end")).unwrap_or_else(|_| scenario.clone())
+        scenario.with_edit(&Edit::written(key::AT, "end")).unwrap_or_else(|_| scenario.clone())
     };
     is_same_but_key(&at_end(now), &at_end(start))
 }

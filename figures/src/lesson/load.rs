@@ -116,5 +116,5 @@ pub(super) fn cure(moment: &Moment<'_>) -> Option<Widget> {
     let (start, now) = (moment.start.setting(key::CURES), moment.now.scenario().setting(key::CURES));
     let (label, cures) =
         if now == start { ("Undo the change", "none") } else { ("Make the change", &*start) };
-    (start != "none").then(|| Widget::Button(Choice::new(label, [Edit::set(key::CURES, cures)])))
+    (start != "none").then(|| Widget::Button(Choice::new(label, [Edit::written(key::CURES, cures)])))
 }

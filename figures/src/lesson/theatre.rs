@@ -220,9 +220,13 @@ impl Show {
     fn edits(&self, choice: &Choice, scenario: &Scenario) -> Vec<Edit> {
         let end_ns =
             (self.stage.press_ns(self.playhead) + AFTER_PRESS_NS).next_multiple_of(AFTER_PRESS_NS / 10);
-        let longer =
-            (end_ns > scenario.experiment().until_ns()).then(|| Edit::set(key::UNTIL, format!("{end_ns}ns")));
-        longer.into_iter().chain([Edit::set(key::AT, "end")]).chain(choice.edits.iter().cloned()).collect()
+        let longer = (end_ns > scenario.experiment().until_ns())
+            .then(|| Edit::written(key::UNTIL, format!("{end_ns}ns")));
+        longer
+            .into_iter()
+            .chain([Edit::written(key::AT, "end")])
+            .chain(choice.edits.iter().cloned())
+            .collect()
     }
 }
 

@@ -247,7 +247,7 @@ impl Press<'_> {
                 let [(_, write), (_, read)] =
                     self.requests(RequestOptions { coordinator: Some(node), ..options })?;
                 let mut choice = self.choice(&member.name, if is_read { read } else { write });
-                choice.edits.splice(0..0, (is_read && frees_reads).then(|| Edit::set(key::READS, "any")));
+                choice.edits.splice(0..0, (is_read && frees_reads).then(|| Edit::written(key::READS, "any")));
                 Some(choice)
             };
             self.stage.cast.members.iter().filter(|member| member.pile == 0).filter_map(via).collect()

@@ -28,7 +28,7 @@ pub(crate) const SWATCH: f64 = 16.0;
 const NARROW: f64 = 600.0;
 
 pub(crate) fn has_time(story: &Story, row: &Row) -> bool {
-    story.scenario.shows_times && !is_given(row)
+    story.scenario.view().shows_times && !is_given(row)
 }
 
 /// The rows of one setup. A second setup has only those from its first difference on.
@@ -142,7 +142,7 @@ impl<'a> Chapter<'a> {
         };
         let parted_ns = first.rows.iter().find(is_missing).map_or(u64::MAX, |row| row.beat.at_ns);
         let since = short_instant(rows.first()?.beat.at_ns.min(parted_ns));
-        let title = if story.scenario.shows_times {
+        let title = if story.scenario.view().shows_times {
             format!("With “{title}”, from {since} on:")
         } else {
             format!("With “{title}”:")

@@ -21,7 +21,7 @@ pub static ELECTIONS: Narrator = Narrator { finder: &finder::ELECTIONS, ending: 
 
 impl Narrator {
     /// The narrator for the first setup of a scenario. It links all of them.
-    pub const fn of(scenario: &Scenario) -> &'static Narrator {
+    pub fn of(scenario: &Scenario) -> &'static Narrator {
         match scenario.experiment().replication() {
             Replication::Single | Replication::Leader | Replication::Leaderless => &REPLICAS,
             Replication::Multi => &LEADERS,

@@ -153,12 +153,13 @@ fn a_real_system_runs_until_its_failover_whether_it_is_chosen_before_or_after_th
             Protocol::MultiLeader(_) | Protocol::Leaderless(_) => continue,
         };
         let [id, _] = SystemConfig::new(system).address();
-        let after = finished(&built(start, &WRITE_AND_CRASH), &[Edit::set(&key::of(key::SYS, 1), &id)]);
+        let after = finished(&built(start, &WRITE_AND_CRASH), &[Edit::written(&key::of(key::SYS, 1), &id)]);
         let before = built(&format!("{start}&sys={id}"), &WRITE_AND_CRASH);
         for run in [after, before] {
             let is_shown = fails_over(&run);
             assert!(
-                is_shown || !fails_over(&run.with_edit(&Edit::set(key::UNTIL, "150s")).expect("a length")),
+                is_shown
+                    || !fails_over(&run.with_edit(&Edit::written(key::UNTIL, "150s")).expect("a length")),
                 "{}",
                 run.address()
             );

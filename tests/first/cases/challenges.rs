@@ -51,7 +51,7 @@ fn dodges(challenge: &Challenge) -> impl Iterator<Item = Scenario> {
             .into_iter()
             .chain([("timeout", "1ms"), ("link", "all.const.100us"), ("nodes0", "5"), ("challenge", "none")]);
     let removals = (0..challenge.start.experiment().script_lines().len()).map(Edit::RemoveLine);
-    let edits = settings.map(|(key, value)| Edit::set(key, value)).chain(removals);
+    let edits = settings.map(|(key, value)| Edit::written(key, value)).chain(removals);
     edits.filter_map(|edit| challenge.start.with_edit(&edit).ok())
 }
 

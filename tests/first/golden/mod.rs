@@ -260,7 +260,7 @@ fn markup_in_node_names_and_keys_is_escaped() {
     for text in ["<script>alert(1)</script>", "\"><g onload=a>", "&amp;&#0;", "]]>-->"] {
         let text = Text::new(text).expect("a text");
         let named = start.with_edit(&Edit::Rename(Unit::Node(start.now().nodes()[0].id), text.clone()));
-        let picked = named.and_then(|named| named.with_edit(&Edit::set("pick", text.escaped())));
+        let picked = named.and_then(|named| named.with_edit(&Edit::written("pick", text.escaped())));
         let run = Run::new(picked.expect("a name and a key may be any text"));
         for (name, picture) in named_pictures() {
             let svg =

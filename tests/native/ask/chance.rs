@@ -136,7 +136,7 @@ fn random_story(study: &Study, seed: u64) -> Scenario {
         dice.request(last_ns, None, 2, Some(*node));
     }
     dice.lines.sort_by_key(|line| line.at_ns);
-    let until = Edit::set(key::UNTIL, format!("{}s", last_ns / SECOND + 3));
+    let until = Edit::written(key::UNTIL, format!("{}s", last_ns / SECOND + 3));
     study.setup().with_script(dice.lines).with_edit(&until).expect("a valid length")
 }
 

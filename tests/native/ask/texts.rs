@@ -11,7 +11,7 @@ fn every_expectation_survives_its_text_and_its_address() {
     {
         let never = Never { symptom, within };
         let scenario = from_text(&format!("system: kafka\n{}", never_line(never))).scenario.expect("a text");
-        assert_eq!(scenario.nevers, [never]);
+        assert_eq!(scenario.questions().nevers, [never]);
         assert_eq!(from_text(&to_text(&scenario)).scenario.as_ref(), Some(&scenario));
         assert_eq!(parse(&scenario.address()).scenario, scenario);
     }

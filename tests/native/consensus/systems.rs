@@ -69,7 +69,7 @@ fn a_tablet_of_scylladb_is_an_equal_range_of_tokens() {
 fn more_replicas_add_nodes_but_never_remove_any() {
     for (nodes, expected) in [(3, "5"), (7, "7")] {
         let before = scenario(&format!("sys=cockroachdb&nodes={nodes}"));
-        let after = before.with_edit(&Edit::set("set", "replicas.5")).unwrap();
+        let after = before.with_edit(&Edit::written("set", "replicas.5")).unwrap();
         assert_eq!([after.setting("nodes"), after.setting("rf")], [expected, "5"]);
     }
 }
@@ -77,7 +77,7 @@ fn more_replicas_add_nodes_but_never_remove_any() {
 #[test]
 fn a_system_does_not_inherit_the_retries_of_the_one_before() {
     for system in ["etcd", "zookeeper"] {
-        let after = scenario("sys=cockroachdb").with_edit(&Edit::set("sys", system)).unwrap();
+        let after = scenario("sys=cockroachdb").with_edit(&Edit::written("sys", system)).unwrap();
         assert_eq!(after.setting("retry"), "0.100ms", "{system}");
     }
 }

@@ -61,7 +61,7 @@ fn texts_about_a_run_use_the_names_of_nodes_and_clients() {
 #[test]
 fn a_list_that_is_too_long_is_refused_in_a_whole_sentence() {
     let many = (0..limit::PARTITIONS).map(|at| format!("k{at}")).collect::<Vec<_>>().join("_");
-    let why = start().with_edit(&Edit::set("splits", many)).unwrap_err();
+    let why = start().with_edit(&Edit::written("splits", many)).unwrap_err();
     assert!(
         why.starts_with("Split points: k0_k1_") && why.ends_with(" has too many split points: remove some"),
         "{why}"
@@ -75,21 +75,21 @@ fn invalid_edits_are_rejected_with_an_explanation() {
         (Edit::AddLine(kill(9)), "r9 is not in the cluster"),
         (Edit::AddLine(ScriptLine { at_ns: u64::MAX, ..kill(1) }), "and 86400s"),
         (Edit::AddLine(ScriptLine { at_ns: 5, verb: Verb::Cut(vec![], vec![], false) }), "5ns.cut"),
-        (Edit::set("timeout", 0), "Client timeout must be between 1ns and 86400s. You entered 0"),
-        (Edit::set("loss", "101pct"), "must be at most 100pct"),
-        (Edit::set("clients", 0), "must be between 1 and 64"),
+        (Edit::written("timeout", 0), "Client timeout must be between 1ns and 86400s. You entered 0"),
+        (Edit::written("loss", "101pct"), "must be at most 100pct"),
+        (Edit::written("clients", 0), "must be between 1 and 64"),
         (Edit::set_item("link", "all", "mix"), "is missing a chance"),
         (Edit::set_item("link", "n1.n99", "const.1"), "n99"),
         (Edit::set_item("link", "n1.n1", "const.1"), "to itself"),
         (Edit::set_item("skew", "n99", "5ns"), "n99"),
-        (Edit::set("modes", 0), "between 1 and 3"),
-        (Edit::set("keeps", 5), "there is no setting keeps"),
-        (Edit::set("beat1", "5ns"), "You entered 5ns"),
-        (Edit::set("w1", 0), "Write quorum (W) must be between 1 and 1,000. You entered 0"),
-        (Edit::set("grace1", "366d"), "and 365d"),
-        (Edit::set("trials", 10_000_001), "and 10,000,000"),
-        (Edit::set("p", "101pct"), "must be at most 100pct"),
-        (Edit::set("ack1", "sync.n99"), "n99"),
+        (Edit::written("modes", 0), "between 1 and 3"),
+        (Edit::written("keeps", 5), "there is no setting keeps"),
+        (Edit::written("beat1", "5ns"), "You entered 5ns"),
+        (Edit::written("w1", 0), "Write quorum (W) must be between 1 and 1,000. You entered 0"),
+        (Edit::written("grace1", "366d"), "and 365d"),
+        (Edit::written("trials", 10_000_001), "and 10,000,000"),
+        (Edit::written("p", "101pct"), "must be at most 100pct"),
+        (Edit::written("ack1", "sync.n99"), "n99"),
     ] {
         let refused = start().with_edit(&edit).unwrap_err();
         assert!(refused.contains(why), "{edit:?}: {refused}");
@@ -114,33 +114,33 @@ fn removing_a_node_removes_its_settings_but_not_its_script_lines() {
 
 #[test]
 fn each_mode_has_its_own_rules() {
-    let two = after(&start(), &Edit::set("ack2", "semi.1"));
+    let two = after(&start(), &Edit::written("ack2", "semi.1"));
     assert_eq!(two.modes()[0], start().modes()[0]);
     assert_eq!((two.setting("ack1"), two.setting("ack2")), ("async".into(), "semi.1".into()));
     assert!(two.address().contains("&ack2=semi.1&"), "{}", two.address());
-    let first = after(&two, &Edit::set("ack1", "sync"));
+    let first = after(&two, &Edit::written("ack1", "sync"));
     assert!(first.address().contains("&ack=sync&ack2=semi.1&"), "{}", first.address());
-    assert_eq!(after(&two, &Edit::set("modes", 1)), start());
+    assert_eq!(after(&two, &Edit::written("modes", 1)), start());
 }
 
 #[test]
 fn consistency_levels_apply_to_all_modes() {
     let two = parse(&format!("{START}&modes=2")).scenario;
-    let next = after(&two, &Edit::set("wl", "all"));
+    let next = after(&two, &Edit::written("wl", "all"));
     assert!(next.address().ends_with("&wl=all") && next.modes()[0] == next.modes()[1], "{}", next.address());
-    assert_eq!(after(&next, &Edit::set("level", "quorum")), two);
-    assert_eq!(after(&next, &Edit::set("wl", "none")), two);
+    assert_eq!(after(&next, &Edit::written("level", "quorum")), two);
+    assert_eq!(after(&next, &Edit::written("wl", "none")), two);
 }
 
 #[test]
 fn the_position_and_the_replication_can_be_set() {
-    let next = after(&start(), &Edit::set("at", 150));
-    assert_eq!((next.experiment().at_ns(), next.experiment().moment_ns()), (Some(150_000_000), 150_000_000));
-    assert_eq!(after(&next, &Edit::set("at", "end")).experiment().moment_ns(), 2_000_000_000);
+    let next = after(&start(), &Edit::written("at", 150));
+    assert_eq!((next.view().at_ns, next.moment_ns()), (Some(150_000_000), 150_000_000));
+    assert_eq!(after(&next, &Edit::written("at", "end")).moment_ns(), 2_000_000_000);
     assert_eq!(
-        after(&after(&next, &Edit::set("until", "5ns")), &Edit::set("at", "9ns")).experiment().moment_ns(),
+        after(&after(&next, &Edit::written("until", "5ns")), &Edit::written("at", "9ns")).moment_ns(),
         5
     );
-    let single = after(&next, &Edit::set("repl", "single"));
+    let single = after(&next, &Edit::written("repl", "single"));
     assert_eq!(single.experiment().replication(), Replication::Single);
 }

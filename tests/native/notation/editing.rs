@@ -39,8 +39,8 @@ fn an_edit_changes_only_its_own_line() {
         after(&Edit::AddLine(line("40.pause.n2"))),
         TEXT.replace("at 50", "at 40 ms  B pauses\nat 50")
     );
-    assert_eq!(after(&Edit::set("until", "3s")), TEXT.replace("1 s", "3 s"));
-    assert_eq!(after(&Edit::set("ack", "sync")), TEXT.replace("1 s\n", "1 s\nacknowledge: sync\n"));
+    assert_eq!(after(&Edit::written("until", "3s")), TEXT.replace("1 s", "3 s"));
+    assert_eq!(after(&Edit::written("ack", "sync")), TEXT.replace("1 s\n", "1 s\nacknowledge: sync\n"));
 }
 
 #[test]

@@ -82,7 +82,7 @@ fn moving_one_write_splits_its_line_and_keeps_the_comments() {
     let text = "replication: leader\nrun for: 30 s\nevery 1 s to 20 s Ann writes x = 1, 2, …  # load\nat 3.5 s n1 crashes # why\n";
     let old = scenario(text);
     let new = old
-        .with_edit(&Edit::set(
+        .with_edit(&Edit::written(
             "do",
             old.setting("do").replace("_10s.", "_10500.").replace("3500.kill", "3600.kill"),
         ))

@@ -244,7 +244,7 @@ fn a_long_text_in_other_words_is_read_whole() {
 #[test]
 fn an_edit_keeps_the_other_lines_in_their_own_words() {
     let text = "replication: leader\nlatency: 2ms // near\n- n2 dies at 5 ms // ouch\n";
-    let edited = scenario(text).with_edit(&Edit::set("link", "all.const.9ms")).unwrap();
+    let edited = scenario(text).with_edit(&Edit::written("link", "all.const.9ms")).unwrap();
     assert_eq!(revised(text, &edited), text.replace("2ms", "9 ms"));
 }
 

@@ -29,7 +29,7 @@ fn the_leader_is_whoever_leads_at_that_time() {
     let lines = played(&scenario, run.trace());
     assert_eq!(lines[1..4], ["30.kill.n1", "200.up.n1", "300.cut.n2.n1-n3"]);
     // The same run results from the ids, so a role changes nothing else.
-    let fixed = scenario.with_edit(&quorate_model::scenario::Edit::set("do", lines.join("_"))).unwrap();
+    let fixed = scenario.with_edit(&quorate_model::scenario::Edit::written("do", lines.join("_"))).unwrap();
     assert_eq!(Simulation::new(&fixed, 1).unwrap().trace().operations, run.trace().operations);
 }
 

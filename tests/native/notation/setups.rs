@@ -120,7 +120,7 @@ proptest! {
 
         let run = Shared::new(Run::new(both.clone()));
         let lanes = run.simulations().and_then(|it| it.all().ok()).unwrap_or_default();
-        let in_view = both.with_edit(&Edit::set("show", view.get(&Pane::words()).0)).unwrap();
+        let in_view = both.with_edit(&Edit::written("show", view.get(&Pane::words()).0)).unwrap();
         for (at, alone) in alone.iter().enumerate() {
             let expected = digest(alone);
             prop_assert_eq!(&digest(&both.only_mode(at)), &expected, "setup {} of\n{}", at + 1, text);
@@ -130,7 +130,7 @@ proptest! {
                 prop_assert_eq!(&digest(&kept), &expected, "keeping {} of\n{}", at + 1, text);
             }
             let own = alone.setting("expect").split('_').map(|it| format!("{}.{it}", at + 1)).collect::<Vec<_>>();
-            let asked = in_view.with_edit(&Edit::set("expect", own.join("_"))).unwrap();
+            let asked = in_view.with_edit(&Edit::written("expect", own.join("_"))).unwrap();
             prop_assert_eq!(answers(&asked), answers(alone), "expectations of {} in\n{}", at + 1, text);
         }
 
@@ -155,7 +155,7 @@ proptest! {
 #[test]
 fn going_back_to_in_sync_restores_the_systems_own_rule() {
     let changed = scenario("system: elasticsearch\nacknowledge: async");
-    let restored = changed.with_edit(&Edit::set("ack", "in-sync")).unwrap();
+    let restored = changed.with_edit(&Edit::written("ack", "in-sync")).unwrap();
     assert_eq!(restored.modes(), scenario("system: elasticsearch").modes());
 }
 

@@ -240,14 +240,14 @@ fn words() -> impl Strategy<Value = Edit> {
     };
     let id = || select(vec!["n1", "n2", "c1", "c2", "r1", "d1"]);
     prop_oneof![
-        phrase().prop_map(|it| Edit::set("title", it)),
-        phrase().prop_map(|it| Edit::set("say", format!("5.{it}"))),
-        (1..4, phrase()).prop_map(|(setup, it)| Edit::set("labels", format!("{setup}.{it}"))),
+        phrase().prop_map(|it| Edit::written("title", it)),
+        phrase().prop_map(|it| Edit::written("say", format!("5.{it}"))),
+        (1..4, phrase()).prop_map(|(setup, it)| Edit::written("labels", format!("{setup}.{it}"))),
         (id(), phrase()).prop_map(|(id, it)| Edit::set_item("names", id, it)),
-        (phrase(), phrase()).prop_map(|(key, value)| Edit::set("expect", format!("2.no.read.{key}.{value}_yes.read.{key}_no.lost-write"))),
-        (phrase(), phrase()).prop_map(|(key, value)| Edit::set("do", format!("1.cas.{key}.{value}.{key}.c1_2.get.{value}.c2.follower_3.split.leader-c1.others_4.up.oldleader"))),
-        select(vec!["postgresql.17", "kafka.4-1", "none"]).prop_map(|it| Edit::set("sys2", it)),
-        (1..4).prop_map(|it| Edit::set("rf2", it)),
+        (phrase(), phrase()).prop_map(|(key, value)| Edit::written("expect", format!("2.no.read.{key}.{value}_yes.read.{key}_no.lost-write"))),
+        (phrase(), phrase()).prop_map(|(key, value)| Edit::written("do", format!("1.cas.{key}.{value}.{key}.c1_2.get.{value}.c2.follower_3.split.leader-c1.others_4.up.oldleader"))),
+        select(vec!["postgresql.17", "kafka.4-1", "none"]).prop_map(|it| Edit::written("sys2", it)),
+        (1..4).prop_map(|it| Edit::written("rf2", it)),
     ]
 }
 
@@ -353,8 +353,9 @@ fn a_general_setting_stays_ours_under_a_system_that_has_one_of_the_same_name() {
                 Control::Slider(stops) => stops.into(),
                 _ => vec!["2"],
             };
-            for edited in
-                values.into_iter().filter_map(|value| start.with_edit(&Edit::set(setting.key, value)).ok())
+            for edited in values
+                .into_iter()
+                .filter_map(|value| start.with_edit(&Edit::written(setting.key, value)).ok())
             {
                 let text = to_text(&edited);
                 let read = scenario_of(&text).map(|read| read.setting(setting.key));

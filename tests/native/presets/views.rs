@@ -18,7 +18,7 @@ fn every_example_offers_up_to_three_views_that_have_something_to_show() {
     for preset in preset::all() {
         assert!((1..=3).contains(&preset.views.len()), "{}", preset.id);
         for pane in preset.views {
-            let scenario = preset.scenario().with_edit(&Edit::set("show", pane.id())).expect("a view");
+            let scenario = preset.scenario().with_edit(&Edit::written("show", pane.id())).expect("a view");
             let view = VIEWS.into_iter().find(|view| view.pane == *pane).expect("a view");
             let checked = (view.check)(&Run::new(scenario)).map_err(|obstacle| obstacle.reason);
             assert_eq!(checked, Ok(()), "{} in the view {}", preset.id, view.title);

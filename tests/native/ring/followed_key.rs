@@ -115,7 +115,7 @@ proptest! {
     #[test]
     fn an_edit_follows_the_key_as_a_new_run_does(cluster in clusters(), node in 1..=2_u32, is_on: bool) {
         let run = Run::with(Engines::NONE, scenario(&cluster, "show=ring"));
-        for edit in [Edit::Power(Unit::Node(NodeId(node)), is_on), Edit::AddNode, Edit::set("rf", 2)] {
+        for edit in [Edit::Power(Unit::Node(NodeId(node)), is_on), Edit::AddNode, Edit::written("rf", 2)] {
             let Ok(edited) = run.scenario().with_edit(&edit) else { continue };
             let [next, new] = [run.next(edited.clone()), Run::with(Engines::NONE, edited)];
             prop_assert_eq!(format!("{:?}", next.followed()), format!("{:?}", new.followed()));

@@ -132,7 +132,7 @@ fn brute_force(question: &Question) -> BTreeMap<Guarantee, [Tally; 3]> {
             }
         }
         script.push(question.base.setting("do"));
-        let scenario = question.base.with_edit(&Edit::set("do", script.join("_"))).expect("a script");
+        let scenario = question.base.with_edit(&Edit::written("do", script.join("_"))).expect("a script");
         let (trace, endings) = judged(&scenario);
         for (guarantee, ending) in endings {
             use Guarantee::{FreshReads, Linearizable, MonotonicReads, ReadYourWrites};
@@ -206,7 +206,7 @@ fn every_example_counts_what_brute_force_counts() {
 fn the_mirror_image_of_a_harmless_story_can_break_a_guarantee() {
     let base = question("no-fencing", "one-writer").base;
     let ending = |script: &str| {
-        let edits = [Edit::set("do", script), Edit::set("elect", "first")];
+        let edits = [Edit::written("do", script), Edit::written("elect", "first")];
         endings(&base.with_edits(&edits).unwrap())[0]
     };
     assert_eq!(ending("2.lose.n1.n3.2_2.put.x.1_10.kill.n1"), (Guarantee::AcknowledgedKept, Ending::Held));

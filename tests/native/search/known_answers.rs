@@ -10,7 +10,10 @@ use quorate_model::{
 };
 
 fn with(question: &Question, key: &str, value: &str) -> Question {
-    Question { base: question.base.with_edit(&Edit::set(key, value)).expect("a setting"), ..question.clone() }
+    Question {
+        base: question.base.with_edit(&Edit::written(key, value)).expect("a setting"),
+        ..question.clone()
+    }
 }
 
 fn script(question: &Question) -> String {
@@ -41,7 +44,7 @@ fn asynchronous_failover_loses_a_write() {
 fn semi_synchronous_replication_loses_a_write_with_two_crashes() {
     let mut question = question("semi-sync", "acknowledged-kept");
     // The distant follower must miss the write, so the leader has to crash before it resends it.
-    question.base = question.base.with_edit(&Edit::set("do", "2.put.x.1_7.lose.n1.n3")).unwrap();
+    question.base = question.base.with_edit(&Edit::written("do", "2.put.x.1_7.lose.n1.n3")).unwrap();
     question.bounds.kinds = vec![FailureKind::Crash];
     let kinds: Vec<_> = story(&question).failures.iter().map(|timed| timed.failure.kind()).collect();
     assert_eq!(kinds, [FailureKind::Crash; 2]);
@@ -139,7 +142,7 @@ fn a_lease_on_a_slow_clock_serves_a_stale_read() {
     // A lease tolerates a clock that runs less than 10% slow.
     for drift in ["none", "n1.-99000"] {
         assert!(survives(&with(&question, "drift", drift), 1), "{drift}");
-        let scenario = story.scenario.with_edit(&Edit::set("drift", drift)).unwrap();
+        let scenario = story.scenario.with_edit(&Edit::written("drift", drift)).unwrap();
         let (trace, finding, _) = question.judge(&scenario).unwrap();
         let [write, read] = &trace.operations[..] else { panic!("a write and a read") };
         // The read still reaches the old leader after the write is acknowledged. Only the expired lease prevents a stale read.

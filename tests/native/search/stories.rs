@@ -60,8 +60,10 @@ fn links_replay_their_stories_and_have_no_needless_line() {
 #[test]
 fn shrinking_removes_other_clients_and_their_requests() {
     let mut question = question("async", "acknowledged-kept");
-    let edits =
-        [Edit::set("clients", 3), Edit::set("do", "1.get.y.c1_2.put.x.1.c3_3.get.x.c2_90.put.y.1.c1")];
+    let edits = [
+        Edit::written("clients", 3),
+        Edit::written("do", "1.get.y.c1_2.put.x.1.c3_3.get.x.c2_90.put.y.1.c1"),
+    ];
     question.base = question.base.with_edits(&edits).unwrap();
     let story = story(&question);
     assert_eq!(
@@ -126,15 +128,15 @@ fn a_remedy_has_a_price_and_may_help_only_against_this_story() {
 fn a_setting_that_only_postpones_the_violation_is_no_remedy() {
     // With `elect=first`, failover finishes before the run ends. Waiting for the other followers only delays it past the end.
     let mut question = question("semi-sync", "acknowledged-kept");
-    let edits = [Edit::set("elect", "first"), Edit::set("until", "50ms")];
+    let edits = [Edit::written("elect", "first"), Edit::written("until", "50ms")];
     question.base = question.base.with_edits(&edits).unwrap();
     let story = story(&question);
     let found = at_once(async |pace| remedies(&question, &story, pace).await);
     let endings = |scenario: &Scenario| {
-        let longer = scenario.with_edit(&Edit::set("until", "5s")).unwrap();
+        let longer = scenario.with_edit(&Edit::written("until", "5s")).unwrap();
         [scenario, &longer].map(|run| ending(run, Guarantee::AcknowledgedKept))
     };
-    let slower = story.scenario.with_edit(&Edit::set("elect", "freshest")).unwrap();
+    let slower = story.scenario.with_edit(&Edit::written("elect", "freshest")).unwrap();
     assert_eq!(endings(&slower), [Ending::Held, Ending::Violated]);
     assert!(found.iter().all(|remedy| endings(&remedy.scenario)[1] != Ending::Violated));
 }
@@ -200,7 +202,7 @@ fn reductions_save_most_runs() {
 #[test]
 fn a_scenario_can_break_without_a_failure() {
     let mut question = question("weak-quorum", "fresh-reads");
-    question.base = question.base.with_edit(&Edit::set("link", "n1.n2.const.50ms")).unwrap();
+    question.base = question.base.with_edit(&Edit::written("link", "n1.n2.const.50ms")).unwrap();
     let report = run(&question);
     assert!(report.is_shortest() && report.levels.len() == 1);
     assert!(report.story.is_some_and(|story| story.failures.is_empty() && story.timings.is_none()));

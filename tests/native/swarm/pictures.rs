@@ -103,7 +103,7 @@ fn edits(view: &'static View, results: &Results, other: &Scenario) -> [Vec<Vec<E
             .flatten()
             .chain([other.setting(&key)])
             .filter(|value| *value != scenario.setting(&key));
-        values.map(|value| vec![Edit::set(&key, value)]).collect::<Vec<_>>()
+        values.map(|value| vec![Edit::written(&key, value)]).collect::<Vec<_>>()
     };
     let typed = (view.controls)(scenario).into_iter().flat_map(|group| group.keys).flat_map(values);
     [offered.collect(), typed.collect()]

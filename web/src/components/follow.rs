@@ -52,7 +52,7 @@ pub(crate) fn Follow(FollowProps { run, dispatch, is_brief }: &FollowProps) -> H
             match Text::new(&typed) {
                 Ok(key) => {
                     fault.set(None);
-                    dispatch.emit(Action::Edit(Edit::set(key::PICK, key.escaped())));
+                    dispatch.emit(Action::Edit(Edit::written(key::PICK, key.escaped())));
                 }
                 Err(error) => fault.set(Some(format!("This key {error}."))),
             }

@@ -123,7 +123,7 @@ impl Bar {
 /// A setting as a list of its usual values.
 fn setting_list(scenario: &Scenario, key: &str, setting: &Setting) -> BarItem {
     let now = scenario.setting(key);
-    let choice = |label: String, value: &str| Choice::new(label, [Edit::set(key, value)]);
+    let choice = |label: String, value: &str| Choice::new(label, [Edit::written(key, value)]);
     let numbers = |least: u64, most: u64| {
         (least..=most).take(MOST_NUMBERS).map(|count| choice(count.to_string(), &count.to_string())).collect()
     };

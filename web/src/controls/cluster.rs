@@ -22,7 +22,7 @@ const NONE: &str = "none";
 pub(super) fn hash(panel: &Panel<'_>) -> Html {
     let chosen = panel.scenario().now().hash();
     let functions = quorate_model::scenario::KeyHash::all().map(|hash| (hash.id(), hash.label())).collect();
-    let onchange = panel.on_value(|id| Some(Edit::set(key::HASH, id)));
+    let onchange = panel.on_value(|id| Some(Edit::written(key::HASH, id)));
     html! { <label class="field hash" title={chosen.note()}><span class="label">{ "Hash function" }</span>{ choice("hash", functions, &panel.scenario().setting(key::HASH), onchange) }</label> }
 }
 
@@ -33,7 +33,8 @@ pub(super) fn level(panel: &Panel<'_>) -> Html {
     let scenario = panel.scenario();
     let radio = |level: Level| {
         let label = level.label();
-        let onchange = panel.dispatch.reform(move |_: Event| Action::Edit(Edit::set(key::LEVEL, level.id())));
+        let onchange =
+            panel.dispatch.reform(move |_: Event| Action::Edit(Edit::written(key::LEVEL, level.id())));
         html! { <label class="radio"><input type="radio" name="level" value={label} checked={scenario.level() == level} {onchange} />{ label }</label> }
     };
     let others = other_levels(&scenario.now().dcs());
@@ -42,7 +43,7 @@ pub(super) fn level(panel: &Panel<'_>) -> Html {
     let other = others.iter().find(|(value, _)| chosen.contains(value));
     let other = other.map_or_else(String::new, |(value, _)| value.clone());
     let option = |(value, label): &(String, String)| html! { <option value={value.clone()} selected={*value == other}>{ label }</option> };
-    let onchange = panel.on_value(|value| Some(Edit::set(key::LEVEL, value)));
+    let onchange = panel.on_value(|value| Some(Edit::written(key::LEVEL, value)));
     html! {
         <div class="field level" role="radiogroup" aria-label="Consistency level">
             <span class="label">{ "Consistency level" }</span>
@@ -95,8 +96,9 @@ pub(super) fn placement(panel: &Panel<'_>) -> Html {
     let is_table = !now.assigned().is_empty();
     let onchange = panel.on_value(|word| placement_of(&word).map(Edit::Place));
     let draw_again = (now.placement().draws() && !is_table).then(|| {
-        let onclick =
-            panel.dispatch.reform(|_: MouseEvent| Action::Edit(Edit::set(key::SEED, browser::fresh_seed())));
+        let onclick = panel
+            .dispatch
+            .reform(|_: MouseEvent| Action::Edit(Edit::written(key::SEED, browser::fresh_seed())));
         button("lots", "", "Place again".into(), false, onclick)
     });
     let content = html! {
@@ -135,7 +137,7 @@ pub(super) fn replicas(panel: &Panel<'_>) -> Html {
     // No maximum here: an edit beyond the limit is rejected with a message that says what is allowed.
     let any = |least| (least, u64::MAX);
     if !now.placement().counts_per_dc() || (dcs.len() < 2 && matches!(now.copies(), Replicas::Each(_))) {
-        let edit = |count| Edit::set(key::RF, count);
+        let edit = |count| Edit::written(key::RF, count);
         return stepper(panel, ("copies", "Copies of each key"), now.replicas().into(), any(1), edit);
     }
     let in_dc = |dc: &DcId| {

@@ -192,7 +192,7 @@ fn control(panel: &Panel<'_>, key: &str) -> Html {
     let now = panel.scenario().setting(key);
     let edit = {
         let key = key.to_owned();
-        move |value: &str| Edit::set(&key, value)
+        move |value: &str| Edit::written(&key, value)
     };
     match setting.control() {
         Control::Slider(stops) => slider(panel, (setting.key, setting.label), &now, stops, edit),

@@ -40,7 +40,7 @@ pub(super) fn power(panel: &Panel<'_>) -> Html {
     let content = html! {
         <>
             { button("power", "primary", label, false, panel.on_click(edit)) }
-            { button("all-on", "", "Bring all back".into(), is_on, panel.on_click(Edit::set(key::DOWN, "none"))) }
+            { button("all-on", "", "Bring all back".into(), is_on, panel.on_click(Edit::written(key::DOWN, "none"))) }
         </>
     };
     labelled("power", "Failures", content)

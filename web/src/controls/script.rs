@@ -83,9 +83,9 @@ pub(super) fn modes(panel: &Panel<'_>) -> Html {
 
 /// The control for the random seed.
 pub(super) fn seed(panel: &Panel<'_>) -> Html {
-    let onchange = panel.on_value(|seed| Some(Edit::set(key::SEED, seed.trim())));
+    let onchange = panel.on_value(|seed| Some(Edit::written(key::SEED, seed.trim())));
     let shuffle =
-        panel.dispatch.reform(|_: MouseEvent| Action::Edit(Edit::set(key::SEED, browser::fresh_seed())));
+        panel.dispatch.reform(|_: MouseEvent| Action::Edit(Edit::written(key::SEED, browser::fresh_seed())));
     let content = html! {
         <>
             <input type="text" inputmode="numeric" name="seed" aria-label="Random seed" value={panel.scenario().now().seed().to_string()} {onchange} />

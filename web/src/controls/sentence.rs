@@ -86,7 +86,7 @@ impl SentenceProps {
 fn staying_on_stage(scenario: &Scenario, mut edits: Vec<Edit>) -> Vec<Edit> {
     let is_on_stage = |scenario: &Scenario| scenario.diagram(true) == DiagramKind::Stage;
     if is_on_stage(scenario) && scenario.with_edits(&edits).is_ok_and(|next| !is_on_stage(&next)) {
-        edits.push(Edit::set(key::PICTURE, DiagramKind::Stage.id()));
+        edits.push(Edit::written(key::PICTURE, DiagramKind::Stage.id()));
     }
     edits
 }

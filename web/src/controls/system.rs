@@ -27,7 +27,7 @@ pub(super) fn system(panel: &Panel<'_>, mode: usize, offered: &[&'static System]
         let [value, _] = chosen.address();
         html! { <option value={value.clone()} selected={value == now}>{ chosen.title() }</option> }
     };
-    let onchange = panel.on_value(move |value| Some(Edit::set(system_key, value)));
+    let onchange = panel.on_value(move |value| Some(Edit::written(system_key, value)));
     let list = html! {
         <Select name="system" label="Real system" chosen={now.clone()} {onchange}>
             <option value="none" selected={now == "none"}>{ "None: our own rules" }</option>
@@ -58,7 +58,7 @@ fn setting(panel: &Panel<'_>, mode: usize, chosen: &SystemConfig, row: &Row) -> 
                 // Pass the invalid value through, so that the edit fails and reports this error to the user.
                 Err(_) => format!("{key}.{value}"),
             };
-            Some(Action::Edit(Edit::set(set, settings)))
+            Some(Action::Edit(Edit::written(set, settings)))
         })
     };
     let option = |value: &String| html! { <option value={value.clone()} selected={*value == row.value}>{ value }</option> };

@@ -53,7 +53,7 @@ pub(crate) fn Playground(
     let state = use_without_instant(&present);
     let results = use_results(&state);
     let shown = Shared(use_memo((), |()| Shown::default()));
-    let instant = Instant(present.scenario().experiment().moment_ns());
+    let instant = Instant(present.scenario().moment_ns());
     let (highlighted, on_highlight) = use_highlight(&state);
     use_prefetch(state.scenario());
     let (glossary, explained) = (use_glossary(), use_explanation(&state));

@@ -51,7 +51,7 @@ fn read(text: &str) -> Read {
 
 fn with_look(scenario: &Scenario, from: Option<&Scenario>) -> Scenario {
     let set = |it: Scenario, (key, usual): &(&str, &str)| {
-        it.with_edit(&Edit::set(key, from.map_or_else(|| (*usual).into(), |from| from.setting(key))))
+        it.with_edit(&Edit::written(key, from.map_or_else(|| (*usual).into(), |from| from.setting(key))))
             .unwrap_or(it)
     };
     LOOK.iter().fold(scenario.clone().with_vocabulary(Vocabulary::FULL), set)
@@ -164,7 +164,7 @@ mod tests {
     fn a_change_on_the_page_keeps_lines_that_have_not_run_yet() {
         let mut state = typing(&start(), &[GOOD, BROKEN]);
         for until in ["4", "5"] {
-            state = state.after(&Action::Edit(Edit::set("until", format!("{until}s"))));
+            state = state.after(&Action::Edit(Edit::written("until", format!("{until}s"))));
             assert_eq!(draft(&state).text, BROKEN.replace("1 s", &format!("{until} s")) + "\n");
         }
         assert_eq!(draft(&state).reading.errors.len(), 1);
@@ -180,7 +180,7 @@ mod tests {
             (draft(&state).text, state.scenario()),
             (format!("# mine\n{text}oops"), start().scenario())
         );
-        let changed = draft(&state.after(&Action::Edit(Edit::set("rf", 2)))).text;
+        let changed = draft(&state.after(&Action::Edit(Edit::written("rf", 2)))).text;
         assert!(
             ["# mine", "copies: 2", "oops", "tokens of D"].iter().all(|line| changed.contains(line)),
             "{changed}"
@@ -209,7 +209,7 @@ mod tests {
     fn an_error_is_known_until_it_is_corrected_or_undone() {
         let broken = typing(&start(), &[GOOD, BROKEN]);
         assert!(broken.has_text_error());
-        assert!(broken.after(&Action::Edit(Edit::set("until", "4s"))).has_text_error());
+        assert!(broken.after(&Action::Edit(Edit::written("until", "4s"))).has_text_error());
         assert!(!typing(&broken, &[GOOD]).has_text_error());
         assert!(!broken.after(&Action::Undo).has_text_error());
         assert!(broken.after(&Action::Undo).after(&Action::Redo).has_text_error());
@@ -219,7 +219,7 @@ mod tests {
     fn a_comment_stays_when_the_page_removes_its_line() {
         let state = typing(&start(), &["example: quarter\nreplicas: 2  # for now\n"]);
         assert_eq!(state.scenario().setting("rf"), "2");
-        let usual = Edit::set("rf", start().scenario().setting("rf"));
+        let usual = Edit::written("rf", start().scenario().setting("rf"));
         let text = draft(&state.after(&Action::Edit(usual))).text;
         assert!(text.ends_with("\n# for now\n") && !text.contains("replicas: 2"), "{text}");
     }

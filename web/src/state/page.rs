@@ -345,7 +345,7 @@ impl State {
             Action::Move(scenario) => {
                 next.drag = None;
                 next.set_scenario(Scenario::clone(scenario));
-                next.replays += u32::from(scenario.experiment().at_ns() == Some(0));
+                next.replays += u32::from(scenario.view().at_ns == Some(0));
             }
             Action::Refuse(why) => next.refusal = Some(why.clone()),
         }
@@ -434,7 +434,7 @@ impl State {
     /// resumes from that event.
     fn add_event(&mut self, scenario: Scenario, at_ns: u64) {
         let experiment = self.scenario().experiment();
-        let is_over = experiment.moment_ns() >= experiment.until_ns();
+        let is_over = self.scenario().moment_ns() >= experiment.until_ns();
         let is_longer = scenario.experiment().until_ns() > experiment.until_ns();
         self.set_scenario(scenario);
         if is_over || is_longer {
@@ -452,7 +452,7 @@ impl State {
     fn show(&mut self, show: Show) {
         let mut views = ENTRIES.into_iter().filter(|view| show.has(view.pane));
         let Some(view) = views.find(|view| !self.can_show(view)) else {
-            return self.edits(&[Edit::set(key::SHOW, show.words())]);
+            return self.edits(&[Edit::written(key::SHOW, show.words())]);
         };
         self.open_instead(view.example, view.title);
     }
@@ -466,7 +466,7 @@ impl State {
     fn count_keys(&mut self, keys: &Shared<UserKeys>) {
         if let Some(attachment) = keys.attachment() {
             self.user_keys = Some(keys.clone());
-            self.edits(&[Edit::set(key::FILE, attachment)]);
+            self.edits(&[Edit::written(key::FILE, attachment)]);
         }
     }
 
@@ -474,7 +474,7 @@ impl State {
     fn seek(&mut self, at_ns: Option<u64>) {
         let until_ns = self.scenario().experiment().until_ns();
         let at = at_ns.filter(|at_ns| *at_ns < until_ns).map_or("end".into(), |at_ns| format!("{at_ns}ns"));
-        if let Ok(scenario) = self.scenario().with_edit(&Edit::set(key::AT, at)) {
+        if let Ok(scenario) = self.scenario().with_edit(&Edit::written(key::AT, at)) {
             self.set_run(scenario);
         }
     }
@@ -676,17 +676,17 @@ fn arrived(scenario: Scenario, address: &str) -> (Scenario, bool) {
         return (scenario, false);
     }
     let (experiment, example) = (scenario.experiment(), scenario.example());
-    let is_inherited = experiment.at_ns().is_some() && experiment.at_ns() == example.experiment().at_ns();
+    let is_inherited = scenario.view().at_ns.is_some() && scenario.view().at_ns == example.view().at_ns;
     let is_much_longer = experiment.until_ns() >= 2 * example.experiment().until_ns();
     let has_events = !experiment.script_lines().is_empty() || !scenario.narration().captions.is_empty();
     let has_story = !scenario.preset().is_blank() || has_events && !scenario.is_challenge();
-    let may_play = has_story && (is_inherited || experiment.at_ns().is_none());
+    let may_play = has_story && (is_inherited || scenario.view().at_ns.is_none());
     (at_end(&scenario).filter(|_| is_inherited && is_much_longer).unwrap_or(scenario), may_play)
 }
 
 /// Copies the settings named in `keys` from one scenario to another.
 fn with(keys: &[&str], from: &Scenario, to: Scenario) -> Scenario {
-    keys.iter().fold(to, |to, key| to.with_edit(&Edit::set(key, from.setting(key))).unwrap_or(to))
+    keys.iter().fold(to, |to, key| to.with_edit(&Edit::written(key, from.setting(key))).unwrap_or(to))
 }
 
 /// True if two scenarios are the same, apart from the instant and the display settings.
@@ -696,7 +696,7 @@ fn is_same_cluster(one: &Scenario, other: &Scenario) -> bool {
 
 /// Moves a scenario to the end of its run, so that comparisons ignore the instant shown.
 fn at_end(scenario: &Scenario) -> Option<Scenario> {
-    scenario.with_edit(&Edit::set(key::AT, "end")).ok()
+    scenario.with_edit(&Edit::written(key::AT, "end")).ok()
 }
 
 #[cfg(test)]

@@ -61,8 +61,8 @@ pub(crate) fn use_explanation(state: &State) -> Explained {
             && !state.scenario().is_challenge()
     });
     // Neither the instant nor the picture changes the causes.
-    let plain = state.scenario().without_alternative().with_edit(&Edit::set(key::AT, "end")).ok();
-    let question = view.zip(plain.map(|it| it.with_edit(&Edit::set(key::PICTURE, "auto")).unwrap_or(it)));
+    let plain = state.scenario().without_alternative().with_edit(&Edit::written(key::AT, "end")).ok();
+    let question = view.zip(plain.map(|it| it.with_edit(&Edit::written(key::PICTURE, "auto")).unwrap_or(it)));
     let (run, before) = (state.run().clone(), use_before(state, question.as_ref().map(|(_, it)| it)));
     let answer = use_state(|| None::<(Scenario, Shared<Explanation>)>);
     let set_answer = answer.setter();

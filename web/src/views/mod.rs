@@ -213,7 +213,7 @@ pub(crate) fn views(props: &ViewProps) -> Html {
     let view = |(at, entry): (usize, &'static Entry)| {
         let mut props = ViewProps { level: props.level + u8::from(at > 0), ..props.clone() };
         if let Some(widget) = props.widget.as_mut().filter(|_| at > 0) {
-            let is_authors = widget.headline.is_some() && scenario.headline.is_some();
+            let is_authors = widget.headline.is_some() && scenario.view().headline.is_some();
             widget.headline = is_authors.then(String::new);
         }
         let run = props.state.run();

@@ -2,7 +2,7 @@
 
 use super::seconds;
 use crate::{
-    scenario::{Backoff, Scenario},
+    scenario::{Backoff, Setups},
     util::limit,
 };
 use alloc::{collections::VecDeque, vec::Vec};
@@ -38,13 +38,13 @@ pub(super) struct Clients {
 }
 
 impl Clients {
-    pub(super) fn new(scenario: &Scenario, step_s: f64) -> Self {
-        let experiment = scenario.experiment();
+    pub(super) fn new(setups: &Setups, step_s: f64) -> Self {
+        let experiment = setups.experiment();
         Clients {
             step_s,
             timeout_s: seconds(experiment.timeout_ns()),
             pause_s: seconds(experiment.retry_wait_ns()),
-            backoff: scenario.load().backoff,
+            backoff: setups.load().backoff,
             attempts: alloc::vec![VecDeque::new(); 1 + experiment.retries().min(limit::LOAD_RETRIES) as usize],
             open_s: 0.0,
         }

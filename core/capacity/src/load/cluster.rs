@@ -3,7 +3,7 @@
 use super::work::Work;
 use crate::{
     real_systems::Joining,
-    scenario::{Scenario, SchemeKind},
+    scenario::{SchemeKind, Setups},
     util::{NodeId, limit},
 };
 use alloc::vec::Vec;
@@ -77,16 +77,16 @@ pub(super) fn partition_count(cluster: &crate::scenario::Cluster) -> u32 {
 impl Cluster {
     /// Creates equal-sized partitions and assigns them to nodes round-robin. Each partition's followers are on the nodes after its
     /// leader.
-    pub(super) fn new(scenario: &Scenario) -> Self {
-        Cluster::divided(scenario, partition_count(scenario.now()), false)
+    pub(super) fn new(setups: &Setups) -> Self {
+        Cluster::divided(setups, partition_count(setups.now()), false)
     }
 
     /// With `is_in_blocks`, each node gets neighbouring partitions. Prefixes that divide sorted keys evenly then reach all nodes.
-    pub(super) fn divided(scenario: &Scenario, parts: u32, is_in_blocks: bool) -> Self {
-        let now = scenario.now();
-        let work = Work::of(scenario);
+    pub(super) fn divided(setups: &Setups, parts: u32, is_in_blocks: bool) -> Self {
+        let now = setups.now();
+        let work = Work::of(setups);
         let mut cluster =
-            Cluster { servers: Vec::new(), partitions: Vec::new(), work, joining: Joining::of(scenario) };
+            Cluster { servers: Vec::new(), partitions: Vec::new(), work, joining: Joining::of(setups) };
         for node in now.nodes().iter().take(limit::SIM_NODES as usize) {
             let at = cluster.add(node.id, Origin::Start);
             cluster.servers[at].status = if now.is_down(node.id) { Status::Down(0) } else { Status::Up };

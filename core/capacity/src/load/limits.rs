@@ -2,7 +2,7 @@
 
 use super::LoadRun;
 use crate::{
-    scenario::Scenario,
+    scenario::Setups,
     util::{SECOND_NS, limit},
 };
 
@@ -17,15 +17,15 @@ pub enum Limit {
 
 impl Limit {
     /// The first one that a scenario breaks.
-    pub fn broken_by(scenario: &Scenario) -> Option<Limit> {
-        let (cluster, experiment) = (scenario.now(), scenario.experiment());
+    pub fn broken_by(setups: &Setups) -> Option<Limit> {
+        let (cluster, experiment) = (setups.now(), setups.experiment());
         Some(match () {
             () if experiment.until_ns() < 10 * SECOND_NS => Limit::TooShort,
             () if cluster.nodes().len() > limit::SIM_NODES as usize => Limit::Nodes,
             () if super::cluster::partition_count(cluster) > limit::SIM_PARTITIONS => Limit::Partitions,
             // A real driver's retries are cut off at the limit instead.
-            () if experiment.retries() > limit::LOAD_RETRIES && !scenario.has_system() => Limit::Retries,
-            () if LoadRun::work(scenario) * experiment.cases().len() as u64 > limit::LOAD_WORK => Limit::Work,
+            () if experiment.retries() > limit::LOAD_RETRIES && !setups.has_system() => Limit::Retries,
+            () if LoadRun::work(setups) * experiment.cases().len() as u64 > limit::LOAD_WORK => Limit::Work,
             () => return None,
         })
     }

@@ -2,7 +2,7 @@
 //! time. A compaction that rewrites all data costs about the same.
 
 use super::{STREAM_MB_PER_S, cluster::Cluster, seconds};
-use crate::scenario::Scenario;
+use crate::scenario::Setups;
 
 /// The time that one range costs whatever its size, for the session and its Merkle trees. This is our assumption.
 pub const RANGE_SECONDS: f64 = 0.1;
@@ -16,8 +16,8 @@ pub(super) struct Repair {
 }
 
 impl Repair {
-    pub(super) fn new(scenario: &Scenario, from_ns: u64) -> Self {
-        let (options, cluster) = (scenario.load(), scenario.now());
+    pub(super) fn new(setups: &Setups, from_ns: u64) -> Self {
+        let (options, cluster) = (setups.load(), setups.now());
         Repair {
             from_ns,
             size_mb: options.size_mb.into(),

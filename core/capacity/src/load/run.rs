@@ -12,7 +12,7 @@ use super::{
     traffic::Cause,
 };
 use crate::{
-    scenario::{Backoff, Case, Scenario},
+    scenario::{Backoff, Case, Setups},
     util::{Digest, Encode, OrderBy},
 };
 use alloc::vec::Vec;
@@ -191,21 +191,21 @@ pub struct LoadRun {
     pub moved_mb: f64,
 }
 
-fn steps_per_sample(scenario: &Scenario) -> usize {
-    let options = scenario.load();
-    let has_feedback = scenario.experiment().retries() > 0
+fn steps_per_sample(setups: &Setups) -> usize {
+    let options = setups.load();
+    let has_feedback = setups.experiment().retries() > 0
         || options.backoff == Backoff::Breaker
         || options.evict_ns.is_some();
     if has_feedback { FINE_STEPS } else { 1 }
 }
 
-pub(super) fn step_seconds(scenario: &Scenario) -> f64 {
-    seconds(scenario.experiment().until_ns()) / (SAMPLES * steps_per_sample(scenario)) as f64
+pub(super) fn step_seconds(setups: &Setups) -> f64 {
+    seconds(setups.experiment().until_ns()) / (SAMPLES * steps_per_sample(setups)) as f64
 }
 
-fn cycle(scenario: &Scenario) -> usize {
-    let sample_s = seconds(scenario.experiment().until_ns()) / SAMPLES as f64;
-    match scenario.load().backoff {
+fn cycle(setups: &Setups) -> usize {
+    let sample_s = seconds(setups.experiment().until_ns()) / SAMPLES as f64;
+    match setups.load().backoff {
         Backoff::Breaker => ((2.0 * BREAKER_OPEN_S / sample_s) as usize).min(SAMPLES - 2) + 2,
         _ => 1,
     }
@@ -219,37 +219,37 @@ fn busiest(samples: &[Sample]) -> &Sample {
 
 impl LoadRun {
     /// An estimate of the work for one run, to compare with [`limit::LOAD_WORK`](crate::util::limit::LOAD_WORK).
-    pub fn work(scenario: &Scenario) -> u64 {
-        let (cluster, experiment) = (scenario.now(), scenario.experiment());
+    pub fn work(setups: &Setups) -> u64 {
+        let (cluster, experiment) = (setups.now(), setups.experiment());
         let lines = experiment.script_lines().len() as u64;
         let nodes = cluster.nodes().len() as u64 + lines;
         let (parts, copies) =
             (u64::from(super::cluster::partition_count(cluster)), nodes.min(cluster.replicas().into()));
         let step = parts
             * (4 * copies + u64::from(experiment.retries().min(crate::util::limit::LOAD_RETRIES)))
-            + nodes * (8 + u64::from(scenario.load().workers));
+            + nodes * (8 + u64::from(setups.load().workers));
         let moves = lines * parts * copies / nodes;
-        step * (SAMPLES * steps_per_sample(scenario)) as u64 + moves * parts * nodes
+        step * (SAMPLES * steps_per_sample(setups)) as u64 + moves * parts * nodes
     }
 
-    pub fn new(scenario: &Scenario, case: &Case) -> Self {
-        LoadRun::keeping(scenario, case, 0)
+    pub fn new(setups: &Setups, case: &Case) -> Self {
+        LoadRun::keeping(setups, case, 0)
     }
 
     /// The last sample of a run, and its p99 latency in seconds. This is quicker than keeping the whole run.
-    pub fn outcome(scenario: &Scenario, case: &Case) -> (Sample, f64) {
-        let run = LoadRun::keeping(scenario, case, SAMPLES - cycle(scenario));
+    pub fn outcome(setups: &Setups, case: &Case) -> (Sample, f64) {
+        let run = LoadRun::keeping(setups, case, SAMPLES - cycle(setups));
         let last = busiest(&run.samples);
         (last.clone(), run.latency_s(last, 0.99))
     }
 
     /// Runs a case, and keeps the samples from index `first` on.
-    fn keeping(scenario: &Scenario, case: &Case, first: usize) -> Self {
-        let (setup, per_sample) = (Setup::new(scenario, case), steps_per_sample(scenario));
+    fn keeping(setups: &Setups, case: &Case, first: usize) -> Self {
+        let (setup, per_sample) = (Setup::new(setups, case), steps_per_sample(setups));
         let Setup { options, until_ns, timeout_ns, step_s, .. } = setup;
         let (steps, mut simulation) = (SAMPLES * per_sample, Simulation::new(&setup));
         let (mut samples, mut cures, mut failed, mut moved_mb) = (Vec::new(), Vec::new(), 0.0, 0.0);
-        let mut lines = scenario.experiment().script_lines().iter().peekable();
+        let mut lines = setups.experiment().script_lines().iter().peekable();
         let mut planned = case.cures.iter().peekable();
         let (mut bulk, mut was_surge) = (options.bulk, None);
         for step in 0..steps {
@@ -285,7 +285,7 @@ impl LoadRun {
         LoadRun {
             until_ns,
             timeout_s: seconds(timeout_ns),
-            cycle: cycle(scenario),
+            cycle: cycle(setups),
             servers: simulation.cluster.servers,
             samples,
             cures,

@@ -2,7 +2,7 @@
 
 use super::{clients::Clients, cluster::Cluster, repair::Repair, run::step_seconds, traffic::Traffic};
 use crate::{
-    scenario::{Case, LoadOptions, Node, Scenario, Verb},
+    scenario::{Case, LoadOptions, Node, Setups, Verb},
     util::NodeId,
 };
 use alloc::vec::Vec;
@@ -27,19 +27,19 @@ pub struct Setup<'a> {
 }
 
 impl<'a> Setup<'a> {
-    pub fn new(scenario: &'a Scenario, case: &'a Case) -> Self {
-        let (now, experiment, step_s) = (scenario.now(), scenario.experiment(), step_seconds(scenario));
+    pub fn new(setups: &'a Setups, case: &'a Case) -> Self {
+        let (now, experiment, step_s) = (setups.now(), setups.experiment(), step_seconds(setups));
         let hardware = |id| (now.weight(id), experiment.apply_ns(id));
         Setup {
-            options: scenario.load(),
+            options: setups.load(),
             case,
             until_ns: experiment.until_ns(),
             timeout_ns: experiment.timeout_ns(),
             step_s,
-            cluster: Cluster::new(scenario),
-            traffic: Traffic::new(case, scenario.load(), now),
-            clients: Clients::new(scenario, step_s),
-            repair: scenario.load().repair_ns.map(|from_ns| Repair::new(scenario, from_ns)),
+            cluster: Cluster::new(setups),
+            traffic: Traffic::new(case, setups.load(), now),
+            clients: Clients::new(setups, step_s),
+            repair: setups.load().repair_ns.map(|from_ns| Repair::new(setups, from_ns)),
             nodes: now.nodes(),
             hardware: now.nodes().iter().map(|node| hardware(node.id)).collect(),
             new_hardware: hardware(NodeId(0)),

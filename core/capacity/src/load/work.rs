@@ -3,7 +3,7 @@
 use crate::{
     protocol::{consensus::ReadMethod, leader_follower::Reads},
     real_systems::replicas_in_one_dc,
-    scenario::{Replication, Scenario},
+    scenario::{Replication, Setups},
 };
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -18,8 +18,8 @@ pub(super) struct Work {
 }
 
 impl Work {
-    pub(super) fn of(scenario: &Scenario) -> Self {
-        let (experiment, mode) = (scenario.experiment(), &scenario.modes()[0]);
+    pub(super) fn of(setups: &Setups) -> Self {
+        let (experiment, mode) = (setups.experiment(), &setups.modes()[0]);
         let leader = Work {
             writes_anywhere: false,
             reads_anywhere: mode.leader.reads != Reads::Leader,
@@ -32,11 +32,11 @@ impl Work {
             Replication::Multi => anywhere,
             Replication::Leaderless => {
                 let read_copies =
-                    replicas_in_one_dc(mode.quorum.read_level, mode.quorum.r, scenario.now().replicas());
+                    replicas_in_one_dc(mode.quorum.read_level, mode.quorum.r, setups.now().replicas());
                 Work { read_copies: read_copies.max(1), ..anywhere }
             }
             Replication::Raft | Replication::Paxos | Replication::Zab => Work {
-                reads_anywhere: scenario.consensus_rules().reads == ReadMethod::Stale,
+                reads_anywhere: setups.consensus_rules().reads == ReadMethod::Stale,
                 needs_majority: true,
                 ..leader
             },

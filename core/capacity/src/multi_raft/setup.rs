@@ -1,6 +1,6 @@
 use crate::{
     protocol::raft::{Config, Rules, ServerId, Servers},
-    scenario::{GroupOptions, Scenario, Verb},
+    scenario::{GroupOptions, Setups, Verb},
     util::{Digest, Unit, limit},
 };
 use alloc::vec::Vec;
@@ -30,8 +30,8 @@ pub enum Action {
 
 impl Setup {
     /// Builds a setup from a scenario, clamping its values to the limits.
-    pub fn new(scenario: &Scenario) -> Self {
-        let (cluster, experiment) = (scenario.now(), scenario.experiment());
+    pub fn new(setups: &Setups) -> Self {
+        let (cluster, experiment) = (setups.now(), setups.experiment());
         let nodes = &cluster.nodes()[..cluster.nodes().len().min(limit::GROUP_NODES)];
         let within = |unit| (0..nodes.len()).filter(move |at| nodes[*at].is_in(unit));
         let mut script: Vec<_> = cluster.off().flat_map(within).map(|at| (0, Action::Crash(at))).collect();
@@ -46,11 +46,11 @@ impl Setup {
                 _ => {}
             }
         }
-        let Rules { timeout_ns, pre_vote, checks_quorum, .. } = scenario.raft().rules;
+        let Rules { timeout_ns, pre_vote, checks_quorum, .. } = setups.raft().rules;
         let (rules, heartbeat_ns) =
-            (Rules { timeout_ns, pre_vote, checks_quorum, ..Rules::DEFAULT }, scenario.raft_heartbeat_ns());
+            (Rules { timeout_ns, pre_vote, checks_quorum, ..Rules::DEFAULT }, setups.raft_heartbeat_ns());
         Setup {
-            options: *scenario.groups(),
+            options: *setups.groups(),
             nodes: nodes.len() as u32,
             replicas: cluster.replicas().min(nodes.len() as u32).min(limit::GROUP_SIZE),
             config: Config { rules, heartbeat_ns, witnesses: Servers::NONE, bug: None },

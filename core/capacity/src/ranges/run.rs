@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     load::{MIN_FREE, STREAM_MB_PER_S, seconds},
-    scenario::{RangeChange, Scenario, Verb},
+    scenario::{RangeChange, Setups, Verb},
     util::{Digest, Encode, NodeId, SECOND_NS, limit},
 };
 use alloc::{collections::VecDeque, vec::Vec};
@@ -80,11 +80,11 @@ struct Simulation<'a> {
 
 impl RangeRun {
     /// Runs the scenario. `panel` is an index into its list of initial range counts (`presplit`).
-    pub fn new(scenario: &Scenario, panel: usize) -> Self {
-        let setup = Setup::new(scenario);
+    pub fn new(setups: &Setups, panel: usize) -> Self {
+        let setup = Setup::new(setups);
         let mut simulation = Simulation::new(&setup, panel);
         let mut lines =
-            scenario.experiment().script_lines().iter().filter(|line| Setup::obeys(&line.verb)).peekable();
+            setups.experiment().script_lines().iter().filter(|line| Setup::obeys(&line.verb)).peekable();
         let mut changes = setup.options.changes.iter().peekable();
         for step in 0..STEPS {
             let now_ns = simulation.run.start_ns(step);

@@ -1,7 +1,7 @@
 //! All the inputs of a run of ranges, apart from its script. The steps of a run see nothing else.
 
 use crate::{
-    scenario::{Load, RangeOptions, Scenario, Text, Verb},
+    scenario::{Load, RangeOptions, Setups, Text, Verb},
     util::{NodeId, limit},
 };
 use alloc::vec::Vec;
@@ -24,11 +24,11 @@ pub struct Setup<'a> {
 }
 
 impl<'a> Setup<'a> {
-    pub fn new(scenario: &'a Scenario) -> Self {
-        let (now, experiment, load) = (scenario.now(), scenario.experiment(), scenario.load());
+    pub fn new(setups: &'a Setups) -> Self {
+        let (now, experiment, load) = (setups.now(), setups.experiment(), setups.load());
         let nodes = now.nodes().iter().take(limit::SIM_NODES as usize);
         Setup {
-            options: scenario.ranges(),
+            options: setups.ranges(),
             until_ns: experiment.until_ns(),
             load: experiment.load(),
             splits: now.splits(),

@@ -1,7 +1,7 @@
 //! The scenarios whose data can't move.
 
 use super::FULL_SPEED_MB;
-use crate::scenario::{Method, Scenario};
+use crate::scenario::{Method, Setups};
 
 #[derive(Clone, Copy)]
 pub enum Limit {
@@ -12,9 +12,9 @@ pub enum Limit {
 
 impl Limit {
     /// The first one that a scenario breaks.
-    pub fn broken_by(scenario: &Scenario) -> Option<Limit> {
-        let load = scenario.load();
-        let nodes = if scenario.moving().method == Method::Dual { scenario.now().nodes().len() } else { 1 };
+    pub fn broken_by(setups: &Setups) -> Option<Limit> {
+        let load = setups.load();
+        let nodes = if setups.moving().method == Method::Dual { setups.now().nodes().len() } else { 1 };
         if load.move_mb_per_s > FULL_SPEED_MB {
             return Some(Limit::CopyRate);
         }

@@ -1,7 +1,7 @@
 //! A reader's own move. It starts at once, and has only the traffic that its plot lists.
 
 use super::{MoveRun, Setup, methods, setup::SETUP_NS};
-use crate::scenario::{Action, PlotLine, Scenario, key};
+use crate::scenario::{Action, PlotLine, Setups};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
@@ -18,21 +18,21 @@ impl Plan {
         Plan { setup: *setup, set_up_ns: SETUP_NS, switch_ns: None, has_capacity: true }
     }
 
-    pub fn of_plot(scenario: &Scenario) -> Self {
+    pub fn of_plot(setups: &Setups) -> Self {
         let per_s = |has_reads: bool| {
-            let flows = scenario.plot().iter().map(|line| match &line.action {
+            let flows = setups.plot().iter().map(|line| match &line.action {
                 Action::Gets(flow) if flow.is_write || has_reads => flow.per_s,
                 _ => 0,
             });
             flows.sum::<u32>()
         };
-        let (rate, mut setup) = (per_s(true), Setup::new(scenario));
+        let (rate, mut setup) = (per_s(true), Setup::new(setups));
         // Rounding up gives back the typed writes, for up to a million requests per second.
         setup.writes_ppm = (u64::from(per_s(false)) * 1_000_000).div_ceil(rate.max(1).into()) as u32;
         setup.rate = rate;
         let switch_ns =
-            scenario.plot().iter().find(|line| line.action == Action::Switches).map(PlotLine::at_ns);
-        Plan { setup, set_up_ns: 0, switch_ns, has_capacity: scenario.is_given(key::CAP) }
+            setups.plot().iter().find(|line| line.action == Action::Switches).map(PlotLine::at_ns);
+        Plan { setup, set_up_ns: 0, switch_ns, has_capacity: setups.has_given_capacity() }
     }
 
     pub fn run(&self) -> MoveRun {

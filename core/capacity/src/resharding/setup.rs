@@ -1,5 +1,5 @@
 use crate::{
-    scenario::{Method, MoveOptions, Scenario},
+    scenario::{Method, MoveOptions, Setups},
     util::SECOND_NS,
 };
 use strum::{IntoStaticStr, VariantArray};
@@ -52,21 +52,21 @@ pub struct Setup {
 }
 
 impl Setup {
-    pub fn new(scenario: &Scenario) -> Self {
-        let (options, load) = (*scenario.moving(), scenario.load());
+    pub fn new(setups: &Setups) -> Self {
+        let (options, load) = (*setups.moving(), setups.load());
         Setup {
             options,
             size_mb: load.size_mb,
             mb_per_s: load.move_mb_per_s,
-            nodes: if options.method == Method::Dual { scenario.now().nodes().len() as u32 } else { 1 },
+            nodes: if options.method == Method::Dual { setups.now().nodes().len() as u32 } else { 1 },
             rate: load.rate,
             writes_ppm: load.writes_ppm,
             capacity: load.capacity,
-            routers: scenario.queries().routers,
+            routers: setups.queries().routers,
             outage_ns: 5 * MINUTE_NS,
             rows: 64,
             requests: 60,
-            seed: scenario.now().seed(),
+            seed: setups.now().seed(),
             bug: None,
         }
     }

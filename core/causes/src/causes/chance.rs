@@ -32,7 +32,7 @@ fn depends_on_luck(scenario: &Scenario) -> bool {
 async fn with_other_seeds(inquiry: &Inquiry<'_>, replay: &Replay) -> Result<Vec<Replay>, Unknown> {
     let mut all = Vec::new();
     for step in 1..=u64::from(SEEDS) {
-        let seed = Edit::set(key::SEED, replay.scenario.now().seed().wrapping_add(step));
+        let seed = Edit::written(key::SEED, replay.scenario.now().seed().wrapping_add(step));
         all.push(inquiry.edited(replay, &[seed]).await?.ok_or(Unknown)?);
     }
     Ok(all)

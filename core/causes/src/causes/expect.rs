@@ -69,7 +69,7 @@ pub fn review<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario: &Sc
         let doubt = (event.cloned().map(Doubt::IdleEvent))
             .or(line.cloned().map(Doubt::IdleLine))
             .or(setting.cloned().map(Doubt::UnusedSetting))
-            .or(scenario.is_read_loosely.then_some(Doubt::LooseLine));
+            .or(scenario.questions().is_read_loosely.then_some(Doubt::LooseLine));
         if let Some(doubt) = doubt.filter(|_| {
             !matches!(answer, Answer::CantTell(Doubt::NoRun | Doubt::NothingRuns | Doubt::Textbook(_)))
         }) {

@@ -34,15 +34,17 @@ const MAX_CANDIDATES: usize = 4;
 fn alternatives(scenario: &Scenario) -> Vec<(Chance, Vec<Edit>)> {
     let traits = scenario.experiment().traits();
     if traits.has_elections {
-        let seed = |more| Edit::set(key::SEED, scenario.now().seed().wrapping_add(more));
+        let seed = |more| Edit::written(key::SEED, scenario.now().seed().wrapping_add(more));
         return (1..=3).map(|more| (Chance::Timers, [seed(more)].into())).collect();
     }
     let followers = if traits.has_failover { scenario.now().nodes().len() - 1 } else { 0 };
     let ties = || 1..=followers.min(MAX_CANDIDATES);
     let others = ties().filter(|tie| tie.to_string() != scenario.setting(key::TIE));
-    let candidates = others.map(|tie| (Chance::Candidate, [Edit::set(key::TIE, tie)].into()));
+    let candidates = others.map(|tie| (Chance::Candidate, [Edit::written(key::TIE, tie)].into()));
     let phases = ties().take(2).flat_map(|tie| {
-        PHASES.map(|phase| (Chance::Timers, [Edit::set(key::TIE, tie), Edit::set(key::PHASE, phase)].into()))
+        PHASES.map(|phase| {
+            (Chance::Timers, [Edit::written(key::TIE, tie), Edit::written(key::PHASE, phase)].into())
+        })
     });
     candidates.chain(phases).collect()
 }

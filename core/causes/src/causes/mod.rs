@@ -26,8 +26,8 @@ mod what_if;
 mod why;
 
 pub use account::{
-    Idle, IdleEvent, IdleLine, Unused, idle_events, idle_in, idle_in_plot, idle_lines, is_left_out, unused,
-    unused_settings,
+    Idle, IdleEvent, IdleLine, Unused, idle_events, idle_in, idle_in_plot, idle_lines, is_idle, is_left_out,
+    unused, unused_settings,
 };
 pub use chance::SEEDS;
 pub use change::{Change, ChangeKind, Detail, Effect};

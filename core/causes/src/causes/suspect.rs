@@ -151,14 +151,14 @@ impl Suspect {
                 SuspectKind::Drift(id) => unset(key::DRIFT, id.to_string()),
                 SuspectKind::Disk(id) => unset(key::DISK, id.to_string()),
                 SuspectKind::Down(unit) => Edit::Power(*unit, true),
-                SuspectKind::Fault(key, value) => Edit::set(key, value),
+                SuspectKind::Fault(key, value) => Edit::written(key, value),
                 SuspectKind::Setting(key, value) => match (key.as_str(), value.strip_prefix("all.")) {
                     ("link", Some(value)) => Edit::set_item(key::LINK, "all", value),
                     ("disk", Some(value)) => Edit::set_item(key::DISK, "all", value),
-                    _ => Edit::set(key, value),
+                    _ => Edit::written(key, value),
                 },
-                SuspectKind::Surge => Edit::set(&key::of(key::SURGE, case_suffix(lane)), 0),
-                SuspectKind::Retries => Edit::set(key::RETRY, "0.100ms"),
+                SuspectKind::Surge => Edit::written(&key::of(key::SURGE, case_suffix(lane)), 0),
+                SuspectKind::Retries => Edit::written(key::RETRY, "0.100ms"),
                 SuspectKind::Plot(..) => scenario.plot_edit(|lines| remove_from_plot(suspects, lines)),
                 SuspectKind::Cure(..) => {
                     let is_removed = |at| {
@@ -169,14 +169,14 @@ impl Suspect {
                     let cures = scenario.experiment().cases()[lane].cures.iter().enumerate();
                     let left: Vec<_> =
                         cures.filter(|(at, _)| !is_removed(*at)).map(|(_, cure)| *cure).collect();
-                    Edit::set(&key::of(key::CURES, case_suffix(lane)), Cure::words(&left))
+                    Edit::written(&key::of(key::CURES, case_suffix(lane)), Cure::words(&left))
                 }
             });
         }
         // Removing a line changes the indexes of those after it.
         edits.order_by_key(|edit| if let Edit::RemoveLine(at) = edit { usize::MAX - at } else { 0 });
         // A plot's length follows its lines, and a shorter run would seem to have less trouble.
-        edits.extend(scenario.plot_pane().map(|_| Edit::set(key::UNTIL, scenario.setting(key::UNTIL))));
+        edits.extend(scenario.plot_pane().map(|_| Edit::written(key::UNTIL, scenario.setting(key::UNTIL))));
         edits
     }
 }
@@ -281,8 +281,9 @@ fn changed_settings(
     }
     // A system that elects its leader brings timeouts and other rules with it. They aren't the reader's changes.
     let brings_rules = scenario.experiment().traits().has_elections && scenario.modes()[0].system.is_some();
-    let choose =
-        || example.with_edits(&[key::SYS, key::SET].map(|key| Edit::set(key, scenario.setting(key)))).ok();
+    let choose = || {
+        example.with_edits(&[key::SYS, key::SET].map(|key| Edit::written(key, scenario.setting(key)))).ok()
+    };
     let with_system = brings_rules.then(choose).flatten();
     let example = with_system.as_ref().unwrap_or(example);
     let [mode, their_mode] = [scenario, example].map(|it| lane.min(it.modes().len() - 1));

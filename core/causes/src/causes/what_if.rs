@@ -125,7 +125,7 @@ pub(super) async fn find_more(inquiry: &Inquiry<'_>, findings: &Findings) -> Vec
 }
 
 /// The guarantee that a fact breaks. The rules of protocols have no cure for other facts.
-const fn property(fact: &Fact, scenario: &Scenario) -> Option<Property> {
+fn property(fact: &Fact, scenario: &Scenario) -> Option<Property> {
     Some(Property::Guarantee(match fact.kind {
         FactKind::Lost | FactKind::Stranded => Guarantee::AcknowledgedKept,
         FactKind::ClaimedTwice => Guarantee::SeenFirst,
@@ -142,18 +142,18 @@ pub fn change(scenario: &Scenario, lane: usize, key: &str, value: &str) -> Vec<E
     match scenario.vocabulary().setting(key) {
         _ if key == key::SET => scenario.retuning(lane, value),
         Some((setting, _)) if setting.is_of_mode() => {
-            [Edit::set(&format!("{key}{}", lane + 1), value)].into()
+            [Edit::written(&format!("{key}{}", lane + 1), value)].into()
         }
         // The shared value doesn't reach a setup that has its own.
         _ if lane > 0
             && let alone = scenario.only_mode(lane)
             && alone.setting(key) != scenario.setting(key) =>
         {
-            let changed = alone.with_edit(&Edit::set(key, value)).unwrap_or(alone);
+            let changed = alone.with_edit(&Edit::written(key, value)).unwrap_or(alone);
             let whole = scenario.clone().with_setup(lane, &changed, scenario.has_other_cluster(lane));
-            [Edit::set(key::OWN, whole.setting(key::OWN))].into()
+            [Edit::written(key::OWN, whole.setting(key::OWN))].into()
         }
-        _ => [Edit::set(key, value)].into(),
+        _ => [Edit::written(key, value)].into(),
     }
 }
 
@@ -227,7 +227,7 @@ fn single_changes(inquiry: &Inquiry<'_>, here: &Replay) -> Vec<Change> {
 async fn pairs(inquiry: &Inquiry<'_>, here: &Replay, fact: &Fact) -> Vec<Vec<Change>> {
     let alone = here.scenario.only_mode(here.lane);
     let promises = |changes: &[Change]| {
-        let edits: Vec<Edit> = changes.iter().map(|(key, value)| Edit::set(key, value)).collect();
+        let edits: Vec<Edit> = changes.iter().map(|(key, value)| Edit::written(key, value)).collect();
         alone.with_edits(&edits).is_ok_and(|it| protects(here, [&alone, &it], fact, changes))
     };
     let pairs: Vec<Vec<Change>> = if let Some(chosen) = &alone.modes()[0].system {

@@ -117,7 +117,8 @@ impl Comparison {
     pub fn new(run: &Run) -> Option<Self> {
         let sides = bands::Sides::new(run);
         let own = Scheme::of(run);
-        let mut keys: Vec<String> = run.scenario().named_keys.iter().map(ToString::to_string).collect();
+        let mut keys: Vec<String> =
+            run.scenario().view().named_keys.iter().map(ToString::to_string).collect();
         if keys.is_empty() {
             keys = samples(run, |keys| sides.own(own, keys))?;
         }

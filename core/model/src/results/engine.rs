@@ -8,7 +8,7 @@ use super::{
 use crate::{
     consistency::{Judged, Merges},
     protocol::consensus,
-    scenario::{Replication, Scenario},
+    scenario::{Replication, Setups},
     trace::Trace,
     util::{Pace, at_once},
 };
@@ -66,8 +66,8 @@ pub static ELECTIONS: Engine = Engine {
 
 impl Engine {
     /// The engine for the first setup of a scenario. It links all of them.
-    pub const fn of(scenario: &Scenario) -> &'static Engine {
-        match scenario.experiment().replication() {
+    pub const fn of(setups: &Setups) -> &'static Engine {
+        match setups.experiment().replication() {
             Replication::Single | Replication::Leader | Replication::Leaderless => &REPLICAS,
             Replication::Multi => &LEADERS,
             Replication::Raft | Replication::Paxos | Replication::Zab => &ELECTIONS,

@@ -53,9 +53,9 @@ impl HomeComparison {
             ("until", "30s".into()),
             ("do", script(locality, dcs).join("_")),
         ];
-        let loaded = scenario.with_edits(&settings.map(|(key, value)| Edit::set(key, value))).ok()?;
+        let loaded = scenario.with_edits(&settings.map(|(key, value)| Edit::written(key, value))).ok()?;
         let under = |rule| {
-            let mode = loaded.with_edit(&Edit::set(key::CONFLICT, rule)).ok()?.modes()[0].clone();
+            let mode = loaded.with_edit(&Edit::written(key::CONFLICT, rule)).ok()?.modes()[0].clone();
             cost(Simulation::with_several_leaders(&loaded, mode, None).ok()?.trace())
         };
         Some(HomeComparison { several_leaders: under("lww")?, one_home: under("home")? })

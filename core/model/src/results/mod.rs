@@ -12,6 +12,7 @@ mod home_regions;
 pub mod inputs;
 mod key_counts;
 mod merging;
+pub mod picture_inputs;
 pub(crate) mod placement;
 mod played;
 mod racks;

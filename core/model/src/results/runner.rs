@@ -10,7 +10,7 @@ use super::{
 use crate::{
     protocol::{consensus, leader_follower, leaderless, multi_leader, raft},
     real_systems::Footing,
-    scenario::{Pane, Replication, Scenario, key},
+    scenario::{Pane, Replication, Scenario},
     search::PlantedBug,
     sim::{Machine, World},
     trace::{self, Trace, journal::Journal},
@@ -50,7 +50,7 @@ impl<'a> Runner<'a> {
     pub fn setups(scenario: &Scenario) -> usize {
         let are_leftovers = scenario.experiment().traits().has_elections
             && scenario.modes() == scenario.example().modes()
-            && scenario.setting(key::OWN) == "none";
+            && !scenario.has_own_values();
         if are_leftovers { 1 } else { scenario.modes().len() }
     }
 
@@ -77,7 +77,7 @@ impl<'a> Runner<'a> {
 
     /// True if semi-synchronous replication runs next to the only setup, which has elections.
     pub fn has_rival(scenario: &Scenario) -> bool {
-        scenario.raft().has_rival
+        scenario.view().has_rival
             && Runner::family(scenario) == Pane::Raft
             && Runner::drawn_setups(scenario) == 1
     }

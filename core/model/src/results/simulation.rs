@@ -11,7 +11,7 @@ use crate::{
         leaderless::{self, Leaderless},
         multi_leader,
     },
-    scenario::{Cluster, Mode, Replication, Scenario, key},
+    scenario::{Cluster, Mode, Replication, Scenario, Setups},
     search::PlantedBug,
     sim::{Machine, World},
     trace::{Actor, EventKind, Location, Moment, Trace, journal::Journal},
@@ -58,18 +58,18 @@ impl Simulation {
 
     /// Runs a multi-leader scenario. This is separate from `new` so that each view downloads only its own protocols.
     pub fn with_several_leaders(
-        scenario: &Scenario,
+        setups: &Setups,
         mode: Mode,
         bug: Option<multi_leader::Bug>,
     ) -> Result<Self, String> {
-        Ok(Simulation::of(multi_leader_world(scenario, &mode, bug)?, scenario, mode))
+        Ok(Simulation::of(multi_leader_world(setups, &mode, bug)?, setups, mode))
     }
 
-    pub(super) fn of<M: Machine>(world: World<M>, scenario: &Scenario, mode: Mode) -> Self {
-        let (mut world, until_ns) = (world.journaled(), scenario.experiment().until_ns());
+    pub(super) fn of<M: Machine>(world: World<M>, setups: &Setups, mode: Mode) -> Self {
+        let (mut world, until_ns) = (world.journaled(), setups.experiment().until_ns());
         while world.step(until_ns) {}
         let (trace, journal) = world.end_with_journal(until_ns);
-        Simulation { mode, trace, journal }.named(scenario.now())
+        Simulation { mode, trace, journal }.named(setups.now())
     }
 
     /// Like [`new`](Self::new), but yields periodically.
@@ -222,8 +222,7 @@ impl Simulation {
 /// The simulations of all modes of a scenario.
 #[derive(Clone, Debug)]
 pub struct Simulations {
-    /// The scenario that was simulated.
-    scenario: Scenario,
+    setups: Setups,
     all: Result<Vec<Simulation>, String>,
 }
 
@@ -234,10 +233,10 @@ impl Simulations {
         previous: Option<&Arc<Simulations>>,
         pace: &Pace,
     ) -> Arc<Self> {
-        match previous.filter(|previous| previous.matches(scenario)) {
+        match previous.filter(|previous| previous.setups == *scenario.setups()) {
             Some(previous) => Arc::clone(previous),
             None => Arc::new(Simulations {
-                scenario: scenario.clone(),
+                setups: scenario.setups().clone(),
                 all: Self::simulate(scenario, pace).await,
             }),
         }
@@ -250,17 +249,6 @@ impl Simulations {
             all.push(Simulation::in_slices(&runner, pace).await?.named(runner.scenario.now()));
         }
         Ok(all)
-    }
-
-    /// True if `scenario` would produce the same simulations. The instant shown on the page doesn't matter.
-    fn matches(&self, scenario: &Scenario) -> bool {
-        let has_same_cluster = |mode| self.scenario.only_mode(mode).now() == scenario.only_mode(mode).now();
-        self.scenario.now() == scenario.now()
-            && self.scenario.setting(key::OWN) == scenario.setting(key::OWN)
-            && (1..scenario.modes().len()).all(has_same_cluster)
-            && self.scenario.keys() == scenario.keys()
-            && self.scenario.level_dc() == scenario.level_dc()
-            && self.scenario.experiment().is_same_except_time_shown(scenario.experiment())
     }
 
     pub(super) fn next_leader_ns(&self, crash_ns: u64) -> Option<u64> {

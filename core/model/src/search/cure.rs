@@ -57,7 +57,7 @@ impl<B: Bench> Search<'_, B> {
             return Ok(None);
         }
         let until_ns = changed.experiment().until_ns();
-        let longer = Edit::set(key::UNTIL, format!("{}ns", (4 * until_ns).max(until_ns + LONGER_NS)));
+        let longer = Edit::written(key::UNTIL, format!("{}ns", (4 * until_ns).max(until_ns + LONGER_NS)));
         for edit in [longer].into_iter().chain(variations) {
             if self.edited(&changed, &[edit]).await?.is_some_and(|run| self.bench.has_harm(&run)) {
                 return Ok(None);

@@ -131,7 +131,7 @@ async fn try_changes(
     changes: Vec<Change>,
     pace: &Pace,
 ) -> Option<Remedy> {
-    let edits: Vec<Edit> = changes.iter().map(|change| Edit::set(change.key, &change.value)).collect();
+    let edits: Vec<Edit> = changes.iter().map(|change| Edit::written(change.key, &change.value)).collect();
     let search = Search { bench: &Judge(question, pace), story: &story.scenario, calm: &question.base };
     let replay = search.helps(&edits).await.ok()??;
     let calm = search.holds(&edits, Vec::new()).await.ok()??;

@@ -97,8 +97,11 @@ impl Draft<'_> {
         for client in script.iter_mut().filter_map(|line| client_of(&mut line.verb)) {
             *client = client.and_then(renamed);
         }
-        let base =
-            self.question.base.with_script(script).with_edit(&Edit::set(key::CLIENTS, used.len().max(1)))?;
+        let base = self
+            .question
+            .base
+            .with_script(script)
+            .with_edit(&Edit::written(key::CLIENTS, used.len().max(1)))?;
         let failures = self.failures.iter().map(|timed| {
             Some(TimedFailure { at_ns: timed.at_ns, failure: with_clients(timed.failure.clone(), &renamed)? })
         });

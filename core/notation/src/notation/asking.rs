@@ -152,7 +152,7 @@ impl Question {
 
     /// The same scenario with the line `what can go wrong?`, unless it asks already.
     pub fn asking(scenario: &Scenario) -> Scenario {
-        let asking = (!scenario.asks()).then(|| scenario.with_edit(&Edit::set(key::SYMPTOM, "all")).ok());
+        let asking = (!scenario.asks()).then(|| scenario.with_edit(&Edit::written(key::SYMPTOM, "all")).ok());
         asking.flatten().unwrap_or_else(|| scenario.clone())
     }
 
@@ -219,7 +219,7 @@ impl Question {
         }
         let refusals = scenario.modes().iter().filter_map(|mode| refusal(mode.system.as_ref()?));
         ignored.extend(refusals.map(|reason| Ignored { line: None, message: reason.into() }));
-        if scenario.is_read_loosely && ignored.is_empty() {
+        if scenario.questions().is_read_loosely && ignored.is_empty() {
             ignored.push(Ignored {
                 line: None,
                 message: "A line of the text says more than we can run.".into(),

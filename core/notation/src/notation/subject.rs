@@ -26,7 +26,7 @@ const WITH_EVENTS: [Pane; 6] =
     [Pane::Time, Pane::Leaders, Pane::Raft, Pane::Groups, Pane::Ranges, Pane::Load];
 
 fn expects(scenario: &Scenario, trouble: Trouble) -> bool {
-    scenario.narration().expectations.iter().any(|it| it.subject == Expected::Incident(trouble))
+    scenario.expectations().iter().any(|it| it.subject == Expected::Incident(trouble))
 }
 
 /// The view that a scenario's settings ask for. A text has also `named` some that keep their default. `None` leaves the choice to the replication and the cluster, as requests do.

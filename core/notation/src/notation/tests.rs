@@ -49,7 +49,7 @@ fn lists_without_commas_and_counts_keep_their_meaning() {
 fn names_with_spaces_are_written_completed_and_reported_as_typed() {
     let text = format!("{FOLLOWERS}\nat 2 ms  Follower 2 crashes\n");
     assert_eq!(to_text(&scenario(&text)), text);
-    let changed = scenario(&text).with_edit(&Edit::set(key::DO, "2.kill.n2")).unwrap();
+    let changed = scenario(&text).with_edit(&Edit::written(key::DO, "2.kill.n2")).unwrap();
     assert_eq!(revised(&text, &changed), text.replace("2 crashes", "1 crashes"));
     let offers = |start, end: &str| completions(&text, start).all.iter().any(|offer| offer.text == end);
     assert!(offers("at 5 ms Fol", "Follower 1 ") && offers("at 5 ms Follower ", "Follower 1 "));
@@ -91,16 +91,16 @@ fn a_step_follows_the_line_before_it() {
     let [write, read, crash, other] = times_ns(text)[..] else { panic!() };
     assert!((write + 1..write + 100_000_000).contains(&read));
     assert_eq!([crash, other], [read + 2_000_000_000; 2]);
-    assert!(scenario(text).shows_times);
+    assert!(scenario(text).view().shows_times);
 }
 
 #[test]
 fn steps_are_written_back_as_steps_unless_one_has_moved() {
     let text = "replication: leader\n\nAnn writes x = 1\nn2 crashes\nmeanwhile n3 crashes\nAnn reads x\n";
     let steps = scenario(text);
-    assert!(!steps.shows_times && scenario(&format!("{text}show times: on")).shows_times);
+    assert!(!steps.view().shows_times && scenario(&format!("{text}show times: on")).view().shows_times);
     assert_eq!(to_text(&steps), text);
-    let moved = steps.with_edit(&Edit::set(key::DO, "700.put.x.1.c1")).unwrap();
+    let moved = steps.with_edit(&Edit::written(key::DO, "700.put.x.1.c1")).unwrap();
     assert_eq!(scenario(&to_text(&moved)), moved);
 }
 

@@ -1,7 +1,7 @@
 //! Finds the general settings with which a reader has replaced something of a real system.
 
 use super::{Abilities, SystemConfig};
-use crate::scenario::{Family, Pane, Rule, Scenario, Setting, key};
+use crate::scenario::{Family, Pane, Rule, Scenario, Setting, Setups, key};
 use alloc::{string::String, vec::Vec};
 
 /// Timeouts and delays. Another value never makes another system.
@@ -63,9 +63,29 @@ pub(super) fn foreign_settings(
     }
 }
 
+/// A system has one layout for its runs and one for its whole cluster. With requests, either is its own, whatever is shown.
 fn differences(setup: &Scenario, chosen: &SystemConfig, pane: Pane) -> Vec<(&'static Setting, String)> {
+    let is_about_cluster = setup.is_about_cluster();
+    let foreign = differences_from_layout(setup, chosen, pane, is_about_cluster);
+    let is_placed_otherwise = foreign.iter().any(|(setting, _)| PLACEMENT.contains(&setting.key));
+    if is_placed_otherwise && setup.has_requests() {
+        let from_cluster = differences_from_layout(setup, chosen, pane, true);
+        if from_cluster.len() < foreign.len() {
+            return from_cluster;
+        }
+    }
+    foreign
+}
+
+fn differences_from_layout(
+    setup: &Setups,
+    chosen: &SystemConfig,
+    pane: Pane,
+    is_about_cluster: bool,
+) -> Vec<(&'static Setting, String)> {
     let lines = Abilities::of(chosen.system()).lines;
-    let (example, own) = (setup.example(), setup.as_run_by(chosen.clone(), lines));
+    let example = setup.example();
+    let own = setup.as_run_by(chosen.clone(), lines, is_about_cluster);
     let mut foreign = Vec::new();
     for setting in setup
         .vocabulary()
@@ -73,7 +93,7 @@ fn differences(setup: &Scenario, chosen: &SystemConfig, pane: Pane) -> Vec<(&'st
         .iter()
         .filter(|setting| !lines.contains(&setting.key) && matters(setting.key, setup, pane))
     {
-        let [now, theirs] = [setup, &own].map(|scenario| setting.write(scenario, ""));
+        let [now, theirs] = [setup, &own].map(|setups| setting.write_setups(setups, ""));
         // A link that lacks a system's placement has that of its example, which nobody has chosen.
         let is_left_alone = || PLACEMENT.contains(&setting.key) && now == setting.write(&example, "");
         let is_other_timeout =
@@ -92,7 +112,7 @@ fn differences(setup: &Scenario, chosen: &SystemConfig, pane: Pane) -> Vec<(&'st
 }
 
 /// False for a setting that this view or this kind of replication doesn't use.
-fn matters(key: &str, setup: &Scenario, pane: Pane) -> bool {
+fn matters(key: &str, setup: &Setups, pane: Pane) -> bool {
     let traits = setup.experiment().traits();
     let has_rules =
         matches!(pane, Pane::Time | Pane::Leaders | Pane::Raft | Pane::Load | Pane::Quorum | Pane::Stale);

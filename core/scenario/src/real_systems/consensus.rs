@@ -26,7 +26,7 @@ impl RaftSettings {
 impl Edit {
     /// The edits that give our Raft a system's defaults.
     pub fn of_raft(system: &RaftSettings) -> Vec<Edit> {
-        KEYS.into_iter().zip(system.values).map(|(key, value)| Edit::set(key, value)).collect()
+        KEYS.into_iter().zip(system.values).map(|(key, value)| Edit::written(key, value)).collect()
     }
 }
 

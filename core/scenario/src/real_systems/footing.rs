@@ -146,7 +146,7 @@ impl Footing {
 
     /// The setup as a story may describe it: without its system, if the run is a textbook model. It may then run differently.
     pub fn told(&self, mut setup: Scenario) -> Scenario {
-        setup.experiment.modes[0].system.take_if(|_| self.is_textbook());
+        setup.setups.experiment.modes[0].system.take_if(|_| self.is_textbook());
         setup
     }
 

@@ -8,7 +8,7 @@ use crate::{
         leader_follower::{Elect, Fence, Judge, Rules, Voters},
         leaderless,
     },
-    scenario::{LinkRule, Mode, Scenario, Verb},
+    scenario::{LinkRule, Mode, Setups, Verb},
     sim::Peer,
 };
 
@@ -52,7 +52,7 @@ impl SystemConfig {
     }
 }
 
-impl Scenario {
+impl Setups {
     /// The servers that elect the leader of a mode. While members join or leave, the monitor decides instead.
     pub fn voters(&self, mode: &Mode) -> Option<Voters> {
         let (chosen, experiment) = (mode.system.as_ref()?, self.experiment());

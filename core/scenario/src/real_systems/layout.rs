@@ -6,7 +6,7 @@
 use super::{Abilities, Protocol, Shape, SystemConfig, Values, record::Layout};
 use crate::{
     protocol::{consensus::Algorithm, leader_follower::Waits},
-    scenario::{Mode, Pane, Scenario, SchemeKind},
+    scenario::{Mode, Pane, Scenario, SchemeKind, Setups},
     util::limit,
 };
 use alloc::{
@@ -26,9 +26,9 @@ pub enum Joining {
 
 impl Joining {
     /// For the system of the first setup.
-    pub fn of(scenario: &Scenario) -> Joining {
-        let cluster = scenario.now();
-        match &scenario.modes()[0].system {
+    pub fn of(setups: &Setups) -> Joining {
+        let cluster = setups.now();
+        match &setups.modes()[0].system {
             Some(chosen) if chosen.get("grow") == "none" => Joining::StaysEmpty,
             Some(_) if cluster.parts() == 1 && cluster.replicas() as usize >= cluster.nodes().len() => {
                 Joining::CopiesAll
@@ -52,9 +52,9 @@ impl Joining {
     }
 
     /// True if nodes have only been added since the cluster before, and have got no data.
-    pub fn keeps_placement(scenario: &Scenario) -> bool {
-        let (now, before) = (scenario.now(), scenario.before());
-        Joining::of(scenario) == Joining::StaysEmpty
+    pub fn keeps_placement(setups: &Setups) -> bool {
+        let (now, before) = (setups.now(), setups.before());
+        Joining::of(setups) == Joining::StaysEmpty
             && before.nodes().len() < now.nodes().len()
             && before.nodes().iter().all(|node| now.has(node.id))
             && (before.parts(), before.placement(), before.copies())
@@ -78,26 +78,39 @@ fn level(chosen: &SystemConfig, mode: &Mode) -> &'static str {
 }
 
 impl Scenario {
-    /// The fields that make this cluster that of its real system. Empty if they don't matter to what is shown. The answer is the
+    /// The fields that make this cluster that of its real system. Empty if they don't matter to its subject. The answer is the
     /// same once they are applied.
     pub fn system_layout(&self) -> Vec<(&'static str, String)> {
-        (self.vocabulary().layout)(self)
+        self.layout(self.is_about_cluster())
     }
 
-    pub(crate) fn layout_of_system(&self) -> Vec<(&'static str, String)> {
+    /// With requests, the subject is their run, whatever is shown. Without them, the view chooses it.
+    pub(crate) fn is_about_cluster(&self) -> bool {
+        if self.has_requests() {
+            return false;
+        }
+        let has_leader = self.modes()[0].system.as_ref().is_some_and(|chosen| chosen.system().has_leader());
+        let has_no_run = !self.is_played() && !self.shows_time();
+        self.shows(Pane::Racks) || self.is_about(Pane::Load) || has_no_run && has_leader
+    }
+}
+
+impl Setups {
+    /// The fields of the system's layout. A run only gets those that it needs, unless the subject is the whole cluster.
+    pub(crate) fn layout(&self, is_about_cluster: bool) -> Vec<(&'static str, String)> {
+        (self.vocabulary().layout)(self, is_about_cluster)
+    }
+
+    pub(crate) fn layout_of_system(&self, is_about_cluster: bool) -> Vec<(&'static str, String)> {
         let (cluster, experiment, mode) = (self.now(), self.experiment(), &self.modes()[0]);
         let Some(chosen) = mode.system.as_ref().filter(|_| cluster.assigned().is_empty()) else {
             return Vec::new();
         };
-        let has_events = self.is_played();
         let is_one_system = self
             .modes()
             .iter()
             .all(|it| it.system.as_ref().map(SystemConfig::system) == Some(chosen.system()));
-        let is_about_cluster = is_one_system
-            && (self.shows(Pane::Racks)
-                || self.shows(Pane::Load)
-                || !has_events && !self.shows_time() && chosen.system().has_leader());
+        let is_about_cluster = is_about_cluster && is_one_system;
         let (nodes, slots) = (cluster.nodes().len(), ("scheme", String::from("slots")));
         // A system that can have several shards has one, unless the reader asks for more.
         let has_shards = || {

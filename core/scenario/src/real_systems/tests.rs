@@ -76,12 +76,12 @@ fn the_address_applies_the_system_first_and_then_everything_else() {
 #[test]
 fn a_new_system_keeps_requests_and_faults() {
     let before = scenario("v=2&s=crash-modes");
-    let after = before.with_edit(&Edit::set("sys", "postgresql.17")).unwrap();
+    let after = before.with_edit(&Edit::written("sys", "postgresql.17")).unwrap();
     assert_eq!(after.experiment().script_lines(), before.experiment().script_lines());
     assert_ne!(after.modes(), before.modes());
     let changed = after.with_edit(&Edit::set_item("set", "sc", "remote-write")).unwrap();
     assert_eq!(changed.setting("set"), "sc.remote-write");
-    assert!(after.with_edit(&Edit::set("sys", "oracle")).unwrap_err().contains("oracle"));
+    assert!(after.with_edit(&Edit::written("sys", "oracle")).unwrap_err().contains("oracle"));
 }
 
 #[test]

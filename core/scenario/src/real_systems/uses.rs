@@ -2,13 +2,13 @@
 
 use super::{Ability, Joining, scene::conflicts};
 use crate::{
-    scenario::{Pane, Scenario, ScriptLine, Verb},
+    scenario::{Pane, ScriptLine, Setups, Verb},
     trace::{Actor, ActorAt, Arrival, Event, EventKind, Loss, OpKind, Outcome, StorageKind, Topic, Trace},
 };
 use alloc::vec::Vec;
 
 /// Each ability once, with the index of the first line that asks for it.
-pub fn abilities_used(setup: &Scenario, pane: Pane, trace: Option<&Trace>) -> Vec<(Ability, Option<usize>)> {
+pub fn abilities_used(setup: &Setups, pane: Pane, trace: Option<&Trace>) -> Vec<(Ability, Option<usize>)> {
     let (experiment, script) = (setup.experiment(), setup.experiment().script_lines());
     let mut used: Vec<(Ability, Option<usize>)> = Vec::new();
     let mut add = |ability, line| {

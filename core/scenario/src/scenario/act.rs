@@ -1,7 +1,7 @@
 //! Parses and formats script lines, and explains why a line has no effect.
 
 use super::{
-    Cluster, Code, Experiment, Pane, Problem, Replication, RequestOptions, Scenario, ScriptLine, Text, Verb,
+    Cluster, Code, Experiment, Pane, Problem, Replication, RequestOptions, ScriptLine, Setups, Text, Verb,
     grammar,
 };
 use crate::scenario::key;
@@ -77,13 +77,7 @@ impl ScriptLine {
     }
 }
 
-impl Scenario {
-    /// The key whose group a picture of several groups follows: the key to follow if the script uses it, or else the script's first.
-    pub fn simulated_key(&self) -> &str {
-        let keys = || self.experiment.script_lines().iter().filter_map(|line| line.verb.key());
-        keys().find(|key| *key == self.pick()).or_else(|| keys().next()).unwrap_or(self.pick()).as_str()
-    }
-
+impl Setups {
     /// A problem for each script line that names a node, rack, data centre or region outside the cluster.
     pub(super) fn events_without_target(&self) -> Vec<Problem> {
         let script = self.experiment.script_lines();
@@ -93,8 +87,9 @@ impl Scenario {
             ""
         };
         // In "Hot spots" and "Ranges", `add` creates its node. A simulation of messages needs all nodes from the start.
-        let creates_nodes =
-            !self.experiment.traits().is_simulated() || self.shows(Pane::Load) || self.shows(Pane::Ranges);
+        let creates_nodes = !self.experiment.traits().is_simulated()
+            || self.is_about(Pane::Load)
+            || self.is_about(Pane::Ranges);
         let (mut created, mut problems) = (Vec::new(), Vec::new());
         for line in script {
             let mut units = line.verb.units();
@@ -154,7 +149,7 @@ impl Verb {
         })
     }
 
-    const fn key(&self) -> Option<&Text> {
+    pub(super) const fn key(&self) -> Option<&Text> {
         match self {
             Verb::Get(key, _)
             | Verb::Put(key, ..)

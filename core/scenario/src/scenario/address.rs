@@ -24,7 +24,7 @@
 use super::{
     Code, Example, Problem, Scenario, Vocabulary, compressed,
     grammar::{RESERVED, value::one_of},
-    preset,
+    key, preset,
     settings::Setting,
     system, system_defaults,
 };
@@ -255,7 +255,7 @@ impl Reader {
             if let Some(value) = value_of(fields, setting.key) {
                 // Problems are reported below, when the system's settings are read again.
                 let _ = setting.read(scenario, variant, value);
-                scenario.adopt_system();
+                scenario.open_system();
             }
         }
         for setting in &of_clusters {
@@ -263,15 +263,15 @@ impl Reader {
             self.read(fields, scenario, setting, "0");
         }
         match value_of(fields, COMPARE).map(|value| one_of(value, &[("on", true), ("none", false)])) {
-            Some(Ok(true)) if scenario.other.is_none() => scenario.other = Some(scenario.now.clone()),
-            Some(Ok(false)) => scenario.other = None,
+            Some(Ok(true)) if scenario.other.is_none() => scenario.setups.other = Some(scenario.now.clone()),
+            Some(Ok(false)) => scenario.setups.other = None,
             Some(Err(problem)) => self.report(problem.for_field(COMPARE)),
             _ => {}
         }
         for setting in &of_clusters {
             self.read(fields, scenario, setting, "2");
         }
-        scenario.experiment.prune(&scenario.now);
+        scenario.setups.experiment.prune(&scenario.setups.now);
         for setting in &others {
             for variant in setting.variants() {
                 self.read(fields, scenario, setting, variant);
@@ -279,7 +279,11 @@ impl Reader {
         }
         if scenario.has_system() {
             scenario
+                .setups
                 .bring_system_defaults(&|key| unchanged.contains(&key) || value_of(fields, key).is_some());
+        }
+        if value_of(fields, key::FIRST_GROUP).is_none() {
+            scenario.setups.experiment.first_group = scenario.implied_first_group();
         }
     }
 
@@ -355,7 +359,7 @@ impl Scenario {
         let mut written_first = Vec::new();
         for (setting, variant) in system::KEYS.iter().filter_map(|key| self.vocabulary.setting(key)) {
             if writer.write(setting, variant) {
-                writer.read.adopt_system();
+                writer.read.open_system();
                 written_first.push(setting.key);
             }
         }
@@ -365,7 +369,7 @@ impl Scenario {
         }
         let mut is_compared = writer.read.other.is_some();
         if self.other.is_some() {
-            writer.read.other.get_or_insert_with(|| self.now.clone());
+            writer.read.setups.other.get_or_insert_with(|| self.now.clone());
             for setting in &of_clusters {
                 is_compared |= writer.write(setting, "2");
             }
@@ -373,13 +377,14 @@ impl Scenario {
         if is_compared != self.other.is_some() {
             writer.params.push_str(if is_compared { "&compare=none" } else { "&compare=on" });
         }
-        writer.read.experiment.prune(&self.now);
+        writer.read.setups.experiment.prune(&self.now);
         // A key such as `ack2` or `ack3` implies that its mode exists, so the mode count can often be omitted.
         let (before_modes, count) = (writer.params.len(), self.modes().len());
         let in_preset = writer.read.modes().len();
         let mut implied = in_preset;
-        writer.read.experiment.set_mode_count(count);
+        writer.read.setups.experiment.set_mode_count(count);
         let mut implied_cases = 0;
+        writer.read.setups.experiment.first_group = self.implied_first_group();
         let is_brought =
             |setting: &&&Setting| self.has_system() && system_defaults::KEYS.contains(&setting.key);
         for setting in others.iter().filter(|setting| !is_brought(setting)) {
@@ -420,12 +425,12 @@ impl Writer<'_> {
     fn write_system_defaults(&mut self) {
         let mut written = Vec::new();
         for key in system_defaults::KEYS {
-            let mut silent = self.read.clone();
+            let mut silent = self.read.setups.clone();
             silent.bring_system_defaults(&|key| written.contains(&key));
             let value = self.scenario.setting(key);
             if value != silent.setting(key) {
                 self.params.extend(["&", key, "=", &value]);
-                self.read.read_quietly(key, &value);
+                self.read.setups.read_quietly(key, &value);
                 written.push(key);
             }
         }

@@ -42,19 +42,21 @@ impl From<&Alternative> for Edit {
     fn from(alternative: &Alternative) -> Edit {
         match alternative {
             Alternative::Without(at) => Edit::RemoveLine(*at),
-            Alternative::With(key, value) => Edit::set(key, value),
+            Alternative::With(key, value) => Edit::written(key, value),
         }
     }
 }
 
 impl Scenario {
     pub const fn alternative(&self) -> Option<&Alternative> {
-        self.alternative.as_ref()
+        self.view.alternative.as_ref()
     }
 
     #[must_use]
     pub fn without_alternative(&self) -> Scenario {
-        Scenario { alternative: None, ..self.clone() }
+        let mut alone = self.clone();
+        alone.view.alternative = None;
+        alone
     }
 
     /// The scenario to show next to this one. `None` if there is no alternative, or it doesn't fit.
@@ -70,9 +72,9 @@ impl Scenario {
 
     /// Keeps the alternative on its line while the script changes, and ends it if that line is gone.
     pub(super) fn follow_dropped_line(&mut self, line: Option<&ScriptLine>) {
-        if let Some(Alternative::Without(_)) = self.alternative {
+        if let Some(Alternative::Without(_)) = self.view.alternative {
             let at = self.experiment.script.iter().position(|other| Some(other) == line);
-            self.alternative = at.map(Alternative::Without);
+            self.view.alternative = at.map(Alternative::Without);
         }
     }
 }

@@ -1,7 +1,8 @@
 //! The question "What can go wrong?", as a scenario holds it. `quorate-ask` answers it.
 
-use super::{DiagramKind, Edit, Load, Narration, Pane, Scenario, Show, key};
-use alloc::vec::Vec;
+use super::{
+    DiagramKind, Edit, Load, Narration, Pane, Questions, Replication, Scenario, Show, View, setting,
+};
 use strum::{IntoStaticStr, VariantArray};
 
 /// Something that goes wrong, as a user of the database sees it. Lists have this order.
@@ -67,51 +68,55 @@ pub enum Wanted {
 impl Scenario {
     /// True if it has the line `what can go wrong?`, or any `expect never`.
     pub fn asks(&self) -> bool {
-        self.wanted.is_some() || !self.nevers.is_empty()
+        self.questions.wanted.is_some() || !self.questions.nevers.is_empty()
     }
 
     /// True if it has events or a load, or if a search will give it events.
     pub fn is_played(&self) -> bool {
-        !self.experiment.script.is_empty() || self.experiment.load() != Load::None || self.asks()
+        self.has_events() || self.asks()
     }
 
     /// The first setup, without anything that happens to it or is said about it.
     #[must_use]
     pub fn bare_setup(&self) -> Scenario {
-        let mut setup = self.only_mode(0).without_question().without_earlier_cluster();
-        setup.experiment.script.clear();
-        setup.experiment.cases.truncate(1);
-        setup.experiment.cases[0].load = Load::None;
-        setup.experiment.at_ns = None;
-        Scenario {
-            show: Show::of(&[setup.experiment.traits().pane.unwrap_or(Pane::Time)]).unwrap_or(setup.show),
+        let mut setup = self.only_mode(0).without_earlier_cluster();
+        let experiment = &mut setup.setups.experiment;
+        experiment.script.clear();
+        experiment.cases.truncate(1);
+        experiment.cases[0].load = Load::None;
+        setup.setups.other = None;
+        setup.set_show(Show::only(setup.experiment.traits().pane.unwrap_or(Pane::Time)));
+        setup.questions =
+            Questions { is_read_loosely: self.questions.is_read_loosely, ..Questions::default() };
+        setup.view = View {
+            at_ns: None,
             narration: Narration::default(),
             diagram: DiagramKind::Auto,
-            other: None,
             alternative: None,
             followed_event: None,
-            challenge: None,
-            start: None,
-            ..setup
-        }
+            ..setup.view
+        };
+        setup
     }
 
     /// The same, as if its cluster had never been another.
     #[must_use]
-    pub fn without_earlier_cluster(self) -> Scenario {
-        Scenario { before: self.now.clone(), ..self }
+    pub fn without_earlier_cluster(mut self) -> Scenario {
+        self.setups.before = self.now.clone();
+        self
     }
 
     /// The same with one leader. `None` if it has a kind of replication already.
     pub fn with_a_leader(&self) -> Option<Scenario> {
         let is_unreplicated = self.experiment.traits().pane.is_none();
-        is_unreplicated.then(|| self.with_edit(&Edit::set(key::REPL, "leader")).ok()).flatten()
+        is_unreplicated.then(|| self.with_edit(&Edit::set(setting::REPL, Replication::Leader)).ok()).flatten()
     }
 
     /// The same without its question.
     #[must_use]
     pub fn without_question(mut self) -> Scenario {
-        (self.wanted, self.nevers) = (None, Vec::new());
+        self.questions.wanted = None;
+        self.questions.nevers.clear();
         self
     }
 }

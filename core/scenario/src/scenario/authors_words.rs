@@ -45,6 +45,6 @@ impl Scenario {
                 Some(own.map_or_else(|| id.to_string(), |(_, name)| name.to_string()))
             }
         };
-        self.notes.iter().filter_map(|(subject, words)| Some((name(*subject)?, words.clone()))).collect()
+        self.view.notes.iter().filter_map(|(subject, words)| Some((name(*subject)?, words.clone()))).collect()
     }
 }

@@ -1,6 +1,6 @@
 //! The settings of the "Transactions" view.
 
-use super::{Action, Scenario, Text, When};
+use super::{Action, Setups, Text, When};
 use crate::{
     transactions::{Crash, LostMessage, Method, Outage, Party, Setup, Terms, interleaving::Isolation},
     util::limit,
@@ -64,7 +64,7 @@ impl CommitStory {
     }
 }
 
-impl Scenario {
+impl Setups {
     pub const fn commit(&self) -> &CommitOptions {
         &self.commit
     }

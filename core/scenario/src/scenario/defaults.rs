@@ -4,9 +4,9 @@
 
 use super::{
     ClockOptions, Cluster, CommitOptions, Example, Experiment, ForecastOptions, Generated, GroupOptions,
-    Keys, LoadOptions, MergingOptions, MoveOptions, PlacementKind, QueryOptions, RackLayout, RaftOptions,
-    RangeOptions, Replicas, Scenario, SchemeKind, Show, StalenessOptions, Text, TextSize, Theme, TokenRule,
-    Vocabulary,
+    Keys, LoadOptions, MergingOptions, MoveOptions, PlacementKind, QueryOptions, Questions, RackLayout,
+    RaftOptions, RangeOptions, Replicas, Scenario, SchemeKind, Setups, StalenessOptions, Text, TokenRule,
+    View, Vocabulary,
 };
 use crate::{
     hash::HashFn,
@@ -14,8 +14,6 @@ use crate::{
     util::{IdMap, IdSet, NodeId},
 };
 use alloc::vec::Vec;
-
-use super::preset::DEFAULT_KEY;
 
 impl Example {
     /// The base scenario, before a preset's params are applied.
@@ -42,8 +40,8 @@ impl Example {
             down: IdSet::default(),
             seed: 0,
         };
-        let text = |text| Text::new(text).expect("a preset's texts are short and plain");
-        Scenario {
+        let prefix = Text::new("user:").expect("the prefix is short and plain");
+        let setups = Setups {
             example: super::example::ExampleScenario::default(),
             vocabulary,
             preset: self,
@@ -51,9 +49,9 @@ impl Example {
             now: cluster,
             other: None,
             experiment: Experiment::start(),
-            keys: Keys::Generated(Generated { count: 1_000, prefix: text("user:"), seed: 0 }),
-            pick: text(DEFAULT_KEY),
-            show: Show::RING,
+            subjects: None,
+            keys: Keys::Generated(Generated { count: 1_000, prefix, seed: 0 }),
+            new_keys: None,
             level: Level::Quorum,
             level_dc: None,
             staleness: StalenessOptions::START,
@@ -68,26 +66,15 @@ impl Example {
             moving: MoveOptions::START,
             clocks: ClockOptions::START,
             plot: Vec::new(),
-
-            alternative: None,
-            diagram: super::DiagramKind::Auto,
-            followed_event: None,
-            challenge: None,
-            start: None,
-            named_keys: Vec::new(),
-            key_picture: super::KeyPicture::Auto,
-            new_keys: None,
-            is_read_loosely: false,
-            shows_times: true,
-            wanted: None,
-            nevers: Vec::new(),
-            headline: None,
-            notes: Vec::new(),
-
             own_values: Vec::new(),
-            narration: super::Narration::default(),
-            theme: Theme::Auto,
-            text: TextSize::Normal,
-        }
+        };
+        Scenario { setups, questions: Questions::default(), view: View::start() }
+    }
+}
+
+impl Text {
+    /// The key that pictures mark until the reader chooses one.
+    pub(super) fn sample_key() -> Text {
+        Text::new("user:42").expect("the key is short and plain")
     }
 }

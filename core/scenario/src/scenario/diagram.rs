@@ -17,7 +17,7 @@ pub enum DiagramKind {
 impl Scenario {
     /// False if the run is drawn as a story, or on the stage.
     pub fn is_drawn_to_scale(&self) -> bool {
-        match self.diagram {
+        match self.view.diagram {
             DiagramKind::Auto | DiagramKind::Architecture => self.is_about_time(),
             DiagramKind::Story | DiagramKind::Stage => false,
             DiagramKind::Scale => true,
@@ -27,7 +27,7 @@ impl Scenario {
     /// The picture of a replicated run, never `Auto` or `Architecture`. Widgets and files only get the stage if they ask for it, but the playground
     /// `prefers_stage`.
     pub fn diagram(&self, prefers_stage: bool) -> DiagramKind {
-        match self.diagram {
+        match self.view.diagram {
             DiagramKind::Auto | DiagramKind::Architecture => self.usual_diagram(prefers_stage),
             chosen => chosen,
         }
@@ -35,7 +35,7 @@ impl Scenario {
 
     /// The racks' view draws this picture, so the scenario then shows only that view.
     pub fn is_drawn_as_architecture(&self) -> bool {
-        self.diagram == DiagramKind::Architecture
+        self.view.diagram == DiagramKind::Architecture
     }
 
     /// The picture that the scenario gets if it names none.
@@ -68,7 +68,7 @@ impl Scenario {
 
     /// The index of the line whose request the reader follows.
     pub fn followed_line(&self) -> Option<usize> {
-        self.followed_event.map(|number| number as usize - 1)
+        self.view.followed_event.map(|number| number as usize - 1)
     }
 
     /// A line of the script as it will be after an edit. `None` if the edit removes it.
@@ -83,7 +83,7 @@ impl Scenario {
     /// Goes on following a request while the script changes, unless its line is gone.
     pub(super) fn follow(&mut self, line: Option<&ScriptLine>) {
         let at = self.experiment.script.iter().position(|other| Some(other) == line);
-        self.followed_event = at.map(|at| at as u32 + 1);
+        self.view.followed_event = at.map(|at| at as u32 + 1);
     }
 }
 

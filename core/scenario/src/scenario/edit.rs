@@ -3,10 +3,10 @@
 
 use super::{
     Cluster, Code, Departure, Example, Generated, Keys, Nameable, Node, PlacementKind, Problem, Replicas,
-    Scenario, SchemeKind, ScriptLine, Text, TokenRule, Vocabulary, grammar::tokens::within_token_limit,
-    naming::continued_name, system,
+    Scenario, SchemeKind, ScriptLine, Setups, Text, TokenRule, Vocabulary,
+    grammar::tokens::within_token_limit, naming::continued_name, system,
 };
-use crate::scenario::key;
+use crate::scenario::setting;
 use crate::{
     quorum::Quorum,
     topology::Site,
@@ -69,9 +69,15 @@ const OVERRIDDEN_BY: [(&str, &str); 4] =
 
 #[expect(clippy::needless_pass_by_value, reason = "most values are numbers, and look better without `&`")]
 impl Edit {
-    /// Builds an edit that changes a setting: `Edit::set("vnodes", 32)`.
-    pub fn set(key: &str, value: impl ToString) -> Edit {
+    /// Changes a setting to a value that a form or a text has, in the spelling of an address. Code that knows the setting calls
+    /// [`set`](Self::set).
+    pub fn written(key: &str, value: impl ToString) -> Edit {
         Edit::Set(key.into(), value.to_string())
+    }
+
+    /// Gives a setting the value that it has in another scenario.
+    pub fn copy(key: &str, from: &Scenario) -> Edit {
+        Edit::Set(key.into(), from.setting(key))
     }
 
     /// Builds an edit that changes one item of a list setting: `Edit::set_item("skew", NodeId(1), "30ms")`.
@@ -81,7 +87,7 @@ impl Edit {
 
     /// Sets W and R of the first mode.
     pub fn quorum(to: Quorum) -> [Edit; 2] {
-        [Edit::set(&key::of(key::W, 1), to.w()), Edit::set(&key::of(key::R, 1), to.r())]
+        [Edit::set(setting::W.of(1), to.w()), Edit::set(setting::R.of(1), to.r())]
     }
 
     /// True if both edits change the same setting, or are the same kind of action.
@@ -94,6 +100,15 @@ impl Edit {
     }
 }
 
+impl Setups {
+    /// Records the previous cluster, and drops settings that refer to removed nodes or data centres.
+    fn after_change(&mut self, before: &Cluster) {
+        self.before = before.clone();
+        self.experiment.prune(&self.now);
+        self.level_dc = self.level_dc.filter(|dc| self.now.has_unit(Unit::Dc(*dc)));
+    }
+}
+
 impl Scenario {
     /// Returns the scenario after an edit. The error is a sentence for the user.
     pub fn with_edit(&self, edit: &Edit) -> Result<Scenario, String> {
@@ -101,41 +116,43 @@ impl Scenario {
         match edit {
             Edit::Preset(preset) => {
                 let known = self.vocabulary.preset(preset.id).ok_or("there is no such example")?;
-                let example = known.scenario_in(self.vocabulary);
-                next = Scenario { theme: self.theme, text: self.text, ..example };
+                next = known.scenario_in(self.vocabulary);
+                next.view.theme = self.view.theme;
+                next.view.text = self.view.text;
             }
             Edit::Set(key, value) => next.set(key, value)?,
             Edit::SetItem(key, item, value) => next.set_item(key, item, value.as_deref())?,
             Edit::Replay(key, value) => {
                 next.set(key, value)?;
-                next.before = self.before.clone();
+                next.setups.before = self.before.clone();
                 next.set(&format!("{key}0"), value)?;
             }
             Edit::GenerateKeys(generated) => {
                 within("The number of keys", generated.count, 0, limit::KEYS)?;
-                next.keys = Keys::Generated(generated.clone());
+                next.setups.keys = Keys::Generated(generated.clone());
             }
             Edit::Compare(placement) => {
-                next.other = placement.map(|placement| self.now.with_placement(placement));
+                next.setups.other = placement.map(|placement| self.now.with_placement(placement));
             }
             _ if next.change_script(edit)? => {}
             _ => {
-                next.now.change(edit)?;
+                next.setups.now.change(edit)?;
                 // Apply the edit to the comparison cluster too, so that the two clusters differ only in their placement.
-                if let Some(other) = next.other.as_mut().filter(|_| !matches!(edit, Edit::Place(_))) {
+                if let Some(other) = next.setups.other.as_mut().filter(|_| !matches!(edit, Edit::Place(_))) {
                     other.change(edit)?;
                 }
-                next.after_change(&self.now);
+                next.setups.after_change(&self.now);
             }
         }
         if matches!(edit, Edit::Set(..)) && !next.has_same_systems(self) {
-            next.follow_systems(self);
+            next.setups.follow_systems(self);
         }
         if !matches!(edit, Edit::Preset(_)) {
             (self.vocabulary.follow_plot)(&mut next, self)?;
+            next.follow_first_group(self);
         }
         if next.own_values == self.own_values {
-            next.prune_own_values(self);
+            next.setups.prune_own_values(self);
         }
         Ok(next)
     }
@@ -147,17 +164,11 @@ impl Scenario {
     }
 
     /// Counts everything since `start` as one change to the cluster.
-    pub(crate) fn changed_from(self, start: &Scenario) -> Scenario {
-        let before =
-            if self.now == start.now || !self.plot.is_empty() { self.before } else { start.now.clone() };
-        Scenario { before, ..self }
-    }
-
-    /// Records the previous cluster, and drops settings that refer to removed nodes or data centres.
-    fn after_change(&mut self, before: &Cluster) {
-        self.before = before.clone();
-        self.experiment.prune(&self.now);
-        self.level_dc = self.level_dc.filter(|dc| self.now.has_unit(Unit::Dc(*dc)));
+    pub(crate) fn changed_from(mut self, start: &Scenario) -> Scenario {
+        if self.now != start.now && self.plot.is_empty() {
+            self.setups.before = start.now.clone();
+        }
+        self
     }
 
     fn set(&mut self, key: &str, value: &str) -> Result<(), String> {
@@ -178,10 +189,10 @@ impl Scenario {
             }
         }
         if system::KEYS.contains(&setting.key) && matches!(variant, "" | "1") {
-            self.adopt_system();
+            self.open_system();
         }
         if is_shown || self.now != before {
-            self.after_change(&before);
+            self.setups.after_change(&before);
         }
         Ok(())
     }
@@ -444,32 +455,32 @@ mod tests {
     fn every_edit_survives_a_round_trip_through_the_address() {
         let text = |text| Text::new(text).unwrap();
         let edits = [
-            Edit::set("alloc", "balanced"),
+            Edit::written("alloc", "balanced"),
             Edit::AddNode,
             Edit::RemoveNode(NodeId(2)),
             Edit::Rename(Unit::Node(NodeId(1)), text("north")),
             Edit::Weigh(NodeId(3), 250),
             Edit::Power(Unit::Node(NodeId(3)), false),
-            Edit::set("vnodes", 7),
-            Edit::set("hash", "crc16"),
-            Edit::set("rf", 2),
+            Edit::written("vnodes", 7),
+            Edit::written("hash", "crc16"),
+            Edit::written("rf", 2),
             Edit::GenerateKeys(Generated { count: 5, prefix: text("a b"), seed: 9 }),
-            Edit::set("file", "3.0000000000c0ffee"),
-            Edit::set("pick", text("señor").escaped()),
-            Edit::set("theme", "dark"),
-            Edit::set("text", "large"),
+            Edit::written("file", "3.0000000000c0ffee"),
+            Edit::written("pick", text("señor").escaped()),
+            Edit::written("theme", "dark"),
+            Edit::written("text", "large"),
             Edit::Power(Unit::Node(NodeId(3)), true),
             Edit::AddNode,
-            Edit::set("show", "ring_racks"),
-            Edit::set("nodes", 12),
-            Edit::set("racks", 3),
-            Edit::set("dcs", 2),
+            Edit::written("show", "ring_racks"),
+            Edit::written("nodes", 12),
+            Edit::written("racks", 3),
+            Edit::written("dcs", 2),
             Edit::Place(PlacementKind::Nts),
             Edit::ReplicasIn(DcId(1), 2),
-            Edit::set("level", "local-quorum.d2"),
-            Edit::set("rl", "all"),
-            Edit::set("wl", "one"),
-            Edit::set("rl", "none"),
+            Edit::written("level", "local-quorum.d2"),
+            Edit::written("rl", "all"),
+            Edit::written("wl", "one"),
+            Edit::written("rl", "none"),
             Edit::Power(Unit::Rack(RackId(2)), false),
             Edit::Power(Unit::Dc(DcId(1)), false),
             Edit::Power(Unit::Rack(RackId(1)), true),
@@ -478,22 +489,22 @@ mod tests {
             Edit::AddNodeAt(Site::FIRST),
             Edit::Rename(Unit::Rack(RackId(1)), text("east wing")),
             Edit::Rename(Unit::Dc(DcId(1)), text("north")),
-            Edit::set("seed", 77),
+            Edit::written("seed", 77),
             Edit::RemoveRack(Site { rack: RackId(2), ..Site::FIRST }),
             Edit::Compare(Some(PlacementKind::Nts)),
             Edit::Place(PlacementKind::Kafka),
-            Edit::set("parts", 9),
-            Edit::set("isr", 2),
-            Edit::set("scheme", "slots"),
-            Edit::set("down", "none"),
+            Edit::written("parts", 9),
+            Edit::written("isr", 2),
+            Edit::written("scheme", "slots"),
+            Edit::written("down", "none"),
             Edit::Compare(None),
-            Edit::set("wars", "ymmr-335"),
-            Edit::set("p", "123ppm"),
-            Edit::set("trials", 1_000_000),
-            Edit::set("show", "ring_quorum_stale"),
-            Edit::set("wars", "none"),
-            Edit::set("p", "5pct"),
-            Edit::set("show", "racks"),
+            Edit::written("wars", "ymmr-335"),
+            Edit::written("p", "123ppm"),
+            Edit::written("trials", 1_000_000),
+            Edit::written("show", "ring_quorum_stale"),
+            Edit::written("wars", "none"),
+            Edit::written("p", "5pct"),
+            Edit::written("show", "racks"),
         ];
         for preset in bulk::sample(preset::all(), 10).chain(preset::find("thousand")) {
             let mut scenario = preset.scenario();
@@ -521,16 +532,16 @@ mod tests {
     #[test]
     fn an_impossible_edit_is_refused_with_a_reason() {
         let scenario = preset::first().scenario();
-        assert!(scenario.with_edit(&Edit::set("vnodes", 0)).is_err());
+        assert!(scenario.with_edit(&Edit::written("vnodes", 0)).is_err());
         assert!(scenario.with_edit(&Edit::RemoveNode(NodeId(9))).is_err());
-        assert!(scenario.with_edit(&Edit::set("p", "101pct")).is_err());
-        let refused = scenario.with_edit(&Edit::set("trials", 999)).unwrap_err();
+        assert!(scenario.with_edit(&Edit::written("p", "101pct")).is_err());
+        let refused = scenario.with_edit(&Edit::written("trials", 999)).unwrap_err();
         assert_eq!(refused, "Trials must be between 1,000 and 10,000,000. You entered 999");
         assert!(
             scenario.with_edit(&Edit::Rename(Unit::Node(NodeId(1)), Text::new("Node-B").unwrap())).is_err()
         );
         let thousand = preset::find("thousand").unwrap().scenario();
-        let refused = thousand.with_edit(&Edit::set("vnodes", 1024)).unwrap_err();
+        let refused = thousand.with_edit(&Edit::written("vnodes", 1024)).unwrap_err();
         assert!(refused.contains("at most 262 per node"), "{refused}");
         assert!(thousand.with_edit(&Edit::AddNode).is_err());
     }

@@ -1,6 +1,6 @@
 //! A scenario keeps the example that it started from, because pages compare the two several times in each step of a drag.
 
-use super::Scenario;
+use super::{Scenario, Setups};
 use alloc::sync::Arc;
 use core::fmt;
 
@@ -22,17 +22,25 @@ impl fmt::Debug for ExampleScenario {
     }
 }
 
-impl Scenario {
+impl Setups {
     /// The scenario of the preset that the address starts from.
     #[must_use]
     pub fn example(&self) -> Scenario {
-        match self.example.0.as_deref().filter(|it| it.preset.id == self.preset.id) {
-            Some(it) => Scenario { vocabulary: self.vocabulary, example: self.example.clone(), ..it.clone() },
+        match self.example.0.as_deref().filter(|kept| kept.preset.id == self.preset.id) {
+            Some(kept) => {
+                let mut example = kept.clone();
+                example.setups.vocabulary = self.vocabulary;
+                example.setups.example = self.example.clone();
+                example
+            }
             None => self.preset.scenario_in(self.vocabulary),
         }
     }
+}
 
-    pub(super) fn into_example(self) -> Scenario {
-        Scenario { example: ExampleScenario(Some(Arc::new(self.clone()))), ..self }
+impl Scenario {
+    pub(super) fn into_example(mut self) -> Scenario {
+        self.setups.example = ExampleScenario(Some(Arc::new(self.clone())));
+        self
     }
 }

@@ -19,6 +19,8 @@ pub struct Experiment {
     pub(crate) modes: Vec<Mode>,
     /// The initial leader, if the user chose one. Ignored if that node is no longer in the cluster.
     pub(crate) first_leader: Option<NodeId>,
+    /// The key whose group has that leader. `None` means the script's first key.
+    pub(crate) first_group: Option<Text>,
     /// Link latencies: the default rule first, then per-link overrides. The overrides are sorted, and each lists its lower
     /// endpoint first.
     pub(crate) links: Vec<LinkRule>,
@@ -57,8 +59,6 @@ pub struct Experiment {
     pub(crate) script: Vec<ScriptLine>,
     /// The time at which the simulation ends.
     pub(crate) until_ns: u64,
-    /// The simulated time shown on the page. `None` means the end of the run.
-    pub(crate) at_ns: Option<u64>,
     /// Settings that the author has written although they have their default.
     pub(crate) stated: Vec<super::Mention>,
 }
@@ -79,6 +79,7 @@ impl Experiment {
             is_sharded: false,
             modes: [Mode::START].into(),
             first_leader: None,
+            first_group: None,
             links: [LinkRule { ends: None, latency: Latency::Constant(MS) }].into(),
             wan_ns: None,
             loss_ppm: 0,
@@ -100,7 +101,6 @@ impl Experiment {
             arrival: Arrival::Closed,
             script: Vec::new(),
             until_ns: 2_000 * MS,
-            at_ns: None,
             stated: Vec::new(),
         }
     }
@@ -243,21 +243,6 @@ impl Experiment {
     /// The time at which the simulation ends.
     pub const fn until_ns(&self) -> u64 {
         self.until_ns
-    }
-
-    /// The simulated time that the user chose to view. `None` means the end of the run.
-    pub const fn at_ns(&self) -> Option<u64> {
-        self.at_ns
-    }
-
-    /// The simulated time shown on the page, capped at the end of the run.
-    pub fn moment_ns(&self) -> u64 {
-        self.at_ns.map_or(self.until_ns, |at_ns| at_ns.min(self.until_ns))
-    }
-
-    /// True if both experiments produce the same simulation. They may differ in the time that the page shows.
-    pub fn is_same_except_time_shown(&self, other: &Experiment) -> bool {
-        Experiment { at_ns: None, ..self.clone() } == Experiment { at_ns: None, ..other.clone() }
     }
 
     /// The script lines that have no effect, as (index, reason) pairs.

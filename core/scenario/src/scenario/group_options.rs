@@ -1,6 +1,6 @@
 //! The settings of the "Many groups" view. It also uses Raft's timeouts, heartbeat interval, `PreVote` and `CheckQuorum` settings.
 
-use super::Scenario;
+use super::Setups;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct GroupOptions {
@@ -20,7 +20,7 @@ impl GroupOptions {
         GroupOptions { count: 1_000, busy_ppm: 50_000, coalesces: false, idle_ns: None, balances: true };
 }
 
-impl Scenario {
+impl Setups {
     pub const fn groups(&self) -> &GroupOptions {
         &self.groups
     }

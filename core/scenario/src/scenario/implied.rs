@@ -20,20 +20,24 @@ impl Scenario {
             return self.plot_length_ns();
         }
         let script = self.experiment.script_lines();
-        let captions = self.narration.captions.iter().map(|(at_ns, _)| *at_ns);
+        let captions = self.view.narration.captions.iter().map(|(at_ns, _)| *at_ns);
         let last_ns = script.iter().map(|line| line.at_ns).chain(captions).max().unwrap_or(0);
         match (last_ns + RUNS_ON_NS).min(limit::SIM_NS) {
-            ns if script.iter().any(|line| line.verb.request_options().is_some()) => ns,
-            ns if self.shows(Pane::Load) && ns < 60 * SECOND_NS => 180 * SECOND_NS,
-            ns if self.shows(Pane::Ranges) && ns < 10 * SECOND_NS => 900 * SECOND_NS,
-            ns if self.shows(Pane::Commit) && !limit::PAYMENT_NS.contains(&ns) => 120_000_000,
+            ns if self.has_requests() => ns,
+            ns if self.is_about(Pane::Load) && ns < 60 * SECOND_NS => 180 * SECOND_NS,
+            ns if self.is_about(Pane::Ranges) && ns < 10 * SECOND_NS => 900 * SECOND_NS,
+            ns if self.is_about(Pane::Commit) && !limit::PAYMENT_NS.contains(&ns) => 120_000_000,
             ns => ns,
         }
     }
 
     /// The length with which the failovers, requests and repairs of its real systems are over. `None` if it is long enough.
     pub fn settled_length_ns(&self, play: Player<'_>) -> Option<u64> {
-        self.experiment.traits().pane.filter(|pane| self.has_system() && self.shows(*pane))?;
+        let pane = self.experiment.traits().pane?;
+        let is_run = self.has_requests() || self.shows(pane);
+        if !self.has_system() || !is_run {
+            return None;
+        }
         let setups = (0..self.modes().len()).filter_map(|at| self.only_mode(at).unfinished(play));
         setups.map(|it| it.until_ns).max()
     }
@@ -41,10 +45,10 @@ impl Scenario {
     /// The edits that give a setup's system other settings, written as in an address. Choosing them resets every rule, so the
     /// edits also put back those that the reader has set.
     pub fn retuning(&self, mode: usize, settings: &str) -> Vec<Edit> {
-        let choice = |settings: &str| Edit::set(&key::of(key::SET, mode + 1), settings);
+        let choice = |settings: &str| Edit::written(&key::of(key::SET, mode + 1), settings);
         let reset = self.with_edit(&choice(&self.setting(&key::of(key::SET, mode + 1))));
         let mut edits: Vec<Edit> = [choice(settings)].into();
-        edits.extend(self.pinned().map(|key| Edit::set(key, self.setting(key))));
+        edits.extend(self.pinned().map(|key| Edit::written(key, self.setting(key))));
         edits.extend(reset.map_or_default(|it| it.edits_towards(self)));
         // The new settings may also ask for another cluster than the reader has written.
         let written = Fields::of(self);
@@ -86,23 +90,24 @@ impl Scenario {
             let new = implied(&self);
             for (key, _) in old.iter().chain(&new).filter(|(key, _)| value(&old, key) != value(&new, key)) {
                 let is_implied = original
-                    .with_edit(&Edit::set(key, value(&old, key)))
+                    .with_edit(&Edit::written(key, value(&old, key)))
                     .is_ok_and(|it| it.setting(key) == original.setting(key));
-                if is_implied && let Ok(edited) = self.with_edit(&Edit::set(key, value(&new, key))) {
+                if is_implied && let Ok(edited) = self.with_edit(&Edit::written(key, value(&new, key))) {
                     self = edited;
                 }
             }
             if original.experiment.until_ns == original.implied_length_ns(play) {
-                self.experiment.until_ns = self.implied_length_ns(play);
+                self.setups.experiment.until_ns = self.implied_length_ns(play);
             }
         }
         if original.before == original.now {
-            self.before = self.now.clone();
+            self.setups.before = self.now.clone();
         }
         if original.has_system() {
             // A line that was only stated may now be in the address, and the other way round.
             let [old, new] = [original, &self].map(Fields::of);
-            self.experiment
+            self.setups
+                .experiment
                 .stated
                 .retain(|it| it.own.is_some() || new.get(&it.key).is_none() || old.get(&it.key).is_some());
             let is_kept =
@@ -118,7 +123,7 @@ impl Scenario {
 
     fn implied_length_ns(&self, play: Player<'_>) -> u64 {
         let mut usual = self.clone();
-        usual.experiment.until_ns = self.usual_length_ns();
+        usual.setups.experiment.until_ns = self.usual_length_ns();
         usual.settled_length_ns(play).unwrap_or(usual.experiment.until_ns)
     }
 }

@@ -1,8 +1,10 @@
 //! Everything that the user can choose. A [`Scenario`] determines the whole page, and an address determines the scenario.
 //!
-//! - [`Scenario`], [`Cluster`] and [`Keys`] are plain data and always valid.
+//! - A [`Scenario`] has three parts: the [`Setups`] that run, the [`Questions`] about them, and the [`View`]. All are plain data
+//!   and always valid.
 //! - [`Edit`] is the only way to change them.
-//! - [`SETTINGS`] is the table of all settings. To add one, start there. Code names one by its [`key`]. Those in which real systems differ are [`Rule`]s.
+//! - [`SETTINGS`] is the table of all settings. To add one, start there. Code reads and edits one through its typed [`Key`] in
+//!   [`setting`], and [`key`] has its spelling in an address. Those in which real systems differ are [`Rule`]s.
 //! - [`Experiment`] has the settings of the simulation. It runs up to three [`Mode`]s side by side. They differ in their
 //!   rules, and share a script of [`ScriptLine`]s.
 //! - [`StalenessOptions`] has the settings of the probability calculations, and [`ForecastOptions`] those of the forecast.
@@ -24,6 +26,7 @@ mod aspects;
 mod authors_words;
 mod cluster;
 mod commit_options;
+mod comparison;
 pub mod compressed;
 mod defaults;
 mod diagram;
@@ -31,6 +34,7 @@ mod edit;
 mod example;
 mod experiment;
 mod fields;
+mod first_group;
 mod forecast_options;
 mod grammar;
 mod group_options;
@@ -51,6 +55,7 @@ mod plot;
 pub mod preset;
 mod problem;
 mod query_options;
+mod questions;
 mod rack_layout;
 mod raft_options;
 mod range_options;
@@ -69,6 +74,7 @@ mod system;
 pub(crate) mod system_defaults;
 mod text;
 mod variations;
+mod view;
 mod vocabulary;
 
 pub use crate::clocks::{ClockOptions, ClockStory, Safeguard};
@@ -79,6 +85,7 @@ pub use asking::{Budget, Never, Symptom, Wanted};
 pub use authors_words::{AuthorsHeadline, NoteSubject};
 pub use cluster::{Cluster, Departure, Node, TokenRule, TokenSpec};
 pub use commit_options::{CommitOptions, CommitStory};
+pub use comparison::is_of_protocol;
 pub use diagram::DiagramKind;
 pub use edit::Edit;
 pub use experiment::{Experiment, LinkRule, Load, RequestOptions, ScriptLine, Verb};
@@ -93,7 +100,7 @@ pub use load_options::{Backoff, Case, Cure, KeyLayout, LoadOptions, ServiceTime}
 pub use members::MemberPlan;
 pub use merging_options::{DataKind, MergeMethod, MergingOptions, OfflineChange, OfflineEdit};
 pub use mode::Mode;
-pub use model::{Scenario, TextSize, Theme};
+pub use model::Scenario;
 pub use move_options::{Method, MoveOptions, OldTable, Verification};
 pub use named_keys::KeyPicture;
 pub use naming::{Nameable, Naming, next_name};
@@ -102,16 +109,18 @@ pub use plot::{Action, Flaw, Flow, Keyspace, Measurement, NewKeys, PLOT_SETTINGS
 pub use preset::{Example, Focus, Topic};
 pub use problem::{Code, Problem};
 pub use query_options::{Colour, IndexKind, OrderKey, QueryOptions, QueryPanel};
+pub use questions::Questions;
 pub use rack_layout::RackLayout;
 pub use raft_options::RaftOptions;
 pub use range_options::{RangeChange, RangeOptions};
 pub use replicas::Replicas;
 pub use replication::{Replication, ReplicationTraits};
-pub use settings::{Control, Family, Rule, RuleId, RuleTopic, SETTINGS, Setting, key};
+pub use settings::{Control, Family, Key, Part, Rule, RuleId, RuleTopic, SETTINGS, Setting, key, setting};
 pub use settling::{Unfinished, copied_ns, next_step_ns};
-pub use setups::is_of_protocol;
+pub use setups::Setups;
 pub use show::{Pane, Show};
 pub use staleness_options::{LatencySource, StalenessOptions};
 pub use stated::Mention;
 pub use text::{Text, TextError};
+pub use view::{Pick, TextSize, Theme, View};
 pub use vocabulary::Vocabulary;

@@ -1,6 +1,6 @@
 //! The settings of the "Moving data" view. It also uses the traffic, capacity, size and copy speed of "Hot spots".
 
-use super::Scenario;
+use super::Setups;
 use crate::util::SECOND_NS;
 use strum::{IntoStaticStr, VariantArray};
 
@@ -78,7 +78,7 @@ pub enum OldTable {
     Unfenced,
 }
 
-impl Scenario {
+impl Setups {
     pub const fn moving(&self) -> &MoveOptions {
         &self.moving
     }

@@ -1,8 +1,11 @@
 //! The keys that the reader follows by name, and when their picture takes the place of the ring or the racks.
 
 use super::{
-    Cluster, Code, Pane, PlacementKind, Problem, Scenario, SchemeKind, Text,
-    grammar::{NONE, Strictness, value::text},
+    Cluster, Code, Pane, PlacementKind, Problem, Scenario, SchemeKind, Setups, Text,
+    grammar::{
+        NONE,
+        value::{text, write_optional_key},
+    },
 };
 use crate::quorum::Level;
 use alloc::{format, string::String, vec::Vec};
@@ -19,7 +22,7 @@ pub enum KeyPicture {
     Off,
 }
 
-pub(super) fn read(scenario: &mut Scenario, value: &str, _: Strictness) -> Result<(), Problem> {
+pub(super) fn read(value: &str) -> Result<Vec<Text>, Problem> {
     let mut keys: Vec<Text> = Vec::new();
     for atom in value.split('_').filter(|_| value != NONE) {
         let key = text(atom)?;
@@ -28,14 +31,12 @@ pub(super) fn read(scenario: &mut Scenario, value: &str, _: Strictness) -> Resul
     if keys.len() > MAX_NAMED {
         return Err(Problem::new(Code::Range, value, format!("has more than {MAX_NAMED} keys: remove some")));
     }
-    scenario.named_keys = keys;
-    Ok(())
+    Ok(keys)
 }
 
-pub(super) fn write(scenario: &Scenario) -> String {
-    match &scenario.named_keys[..] {
-        [] => NONE.into(),
-        [only] if only.as_str() == NONE => "-6Eone".into(),
+pub(super) fn write(keys: &[Text]) -> String {
+    match keys {
+        [] | [_] => write_optional_key(keys.first()),
         keys => keys.iter().map(Text::escaped).collect::<Vec<_>>().join("_"),
     }
 }
@@ -46,7 +47,7 @@ impl Scenario {
         if self.is_drawn_as_architecture() {
             return false;
         }
-        match self.key_picture {
+        match self.view.key_picture {
             KeyPicture::Auto => self.is_about_keys(),
             KeyPicture::On => self.shows_ring() || self.shows_racks(),
             KeyPicture::Off => false,
@@ -62,7 +63,7 @@ impl Scenario {
                 && cluster.nodes().iter().all(|node| node.site == cluster.nodes()[0].site)
         };
         let is_alone = |pane: Pane| Pane::VARIANTS.iter().all(|other| self.shows(*other) == (*other == pane));
-        if !self.named_keys.is_empty() {
+        if !self.view.named_keys.is_empty() {
             return self.shows_ring() || self.shows_racks();
         }
         let is_about_partitioning = || match self.now.scheme() {
@@ -97,6 +98,6 @@ impl Scenario {
             before = Cluster { nodes, rack_layout, names, down, ..before };
             before.prune();
         }
-        Some(Scenario { now, before, other: None, ..self.clone() })
+        Some(self.with_setups(Setups { now, before, other: None, ..self.setups.clone() }))
     }
 }

@@ -11,7 +11,6 @@ pub struct Narration {
     pub captions: Vec<(u64, String)>,
     /// Each has the number of its setup, from 1. Sorted by number.
     pub labels: Vec<(usize, String)>,
-    pub expectations: Vec<Expectation>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -59,19 +58,6 @@ impl Narration {
 
 impl Scenario {
     pub const fn narration(&self) -> &Narration {
-        &self.narration
-    }
-
-    /// In the author's order.
-    pub fn expectations(&self) -> &[Expectation] {
-        &self.narration.expectations
-    }
-
-    pub const fn has_expectations(&self) -> bool {
-        !self.narration.expectations.is_empty()
-    }
-
-    pub const fn is_challenge(&self) -> bool {
-        self.challenge.is_some()
+        &self.view.narration
     }
 }

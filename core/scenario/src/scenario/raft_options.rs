@@ -1,6 +1,6 @@
-//! The settings for Raft, Paxos, Zab and the "Elections" view. Raft also uses the first mode's `beat`, `keep` and `once` settings.
+//! The settings for Raft, Paxos, Zab. Raft also uses the first mode's `beat`, `keep` and `once` settings.
 
-use super::{Scenario, Verb};
+use super::{Setups, Verb};
 use crate::{
     protocol::consensus::{Algorithm, Membership, Rules, Servers},
     util::{NodeId, limit},
@@ -13,23 +13,14 @@ pub struct RaftOptions {
     /// This list and `witnesses` may include nodes that have left the cluster. Those nodes are ignored.
     pub learners: Vec<NodeId>,
     pub witnesses: Vec<NodeId>,
-    /// The earlier of the two instants at which the logs are shown. `None` lets the view choose.
-    pub earlier_ns: Option<u64>,
-    /// If true, the same script also runs under semi-synchronous replication, for comparison with Raft.
-    pub has_rival: bool,
 }
 
 impl RaftOptions {
-    pub(super) const START: RaftOptions = RaftOptions {
-        rules: Rules::DEFAULT,
-        learners: Vec::new(),
-        witnesses: Vec::new(),
-        earlier_ns: None,
-        has_rival: false,
-    };
+    pub(super) const START: RaftOptions =
+        RaftOptions { rules: Rules::DEFAULT, learners: Vec::new(), witnesses: Vec::new() };
 }
 
-impl Scenario {
+impl Setups {
     pub const fn raft(&self) -> &RaftOptions {
         &self.raft
     }

@@ -14,7 +14,7 @@ impl Scenario {
     #[must_use]
     pub fn with_script(&self, script: Vec<ScriptLine>) -> Scenario {
         let mut next = self.clone();
-        next.experiment.script = script;
+        next.setups.experiment.script = script;
         next
     }
 
@@ -25,11 +25,11 @@ impl Scenario {
         match edit {
             Edit::AddLine(line) => self.insert(line)?,
             Edit::RemoveLine(at) => {
-                self.experiment.line_mut(*at)?;
-                self.experiment.script.remove(*at);
+                self.setups.experiment.line_mut(*at)?;
+                self.setups.experiment.script.remove(*at);
             }
             Edit::ReplaceLine(at, line) => self.alter(*at, line)?,
-            Edit::ClearAfter(ns) => self.experiment.script.retain(|line| line.at_ns <= *ns),
+            Edit::ClearAfter(ns) => self.setups.experiment.script.retain(|line| line.at_ns <= *ns),
             _ => return Ok(false),
         }
         self.follow_dropped_line(dropped.as_ref());
@@ -44,19 +44,20 @@ impl Scenario {
         if self.experiment.script.len() >= limit::SCRIPT_LINES {
             return Err(format!("there can be at most {} events: remove one first", limit::SCRIPT_LINES));
         }
-        self.experiment.insert_line(self.normalized(line)?);
+        let line = self.normalized(line)?;
+        self.setups.experiment.insert_line(line);
         Ok(())
     }
 
     /// Replaces the script line at `at`. The line keeps its position unless its time changes.
     fn alter(&mut self, at: usize, line: &ScriptLine) -> Result<(), String> {
         let line = self.normalized(line)?;
-        let old = self.experiment.line_mut(at)?;
+        let old = self.setups.experiment.line_mut(at)?;
         if old.at_ns == line.at_ns {
             *old = line;
         } else {
-            self.experiment.script.remove(at);
-            self.experiment.insert_line(line);
+            self.setups.experiment.script.remove(at);
+            self.setups.experiment.insert_line(line);
         }
         Ok(())
     }

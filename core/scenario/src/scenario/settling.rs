@@ -39,8 +39,8 @@ impl Scenario {
         let chosen = mode.system.as_ref().filter(|_| !self.experiment.script.is_empty())?;
         let detect_ns = if let Detector::Timeout(ns) = mode.leader.detect { ns } else { 0 };
         let mut longer = self.only_mode(0);
-        longer.experiment.script.retain(|line| line.at_ns <= end_ns);
-        longer.experiment.cases[0].load = Load::None;
+        longer.setups.experiment.script.retain(|line| line.at_ns <= end_ns);
+        longer.setups.experiment.cases[0].load = Load::None;
         // Quick heartbeats can reach the limit of steps, but such a system is quick to fail over too.
         let wait_ns = PATIENCE_NS.max(self.experiment.timeout_ns) + 2 * detect_ns;
         let faults =
@@ -48,7 +48,7 @@ impl Scenario {
         let second_try_ns =
             (faults > 1 && chosen.get("fo") == "Sentinel").then_some(SECOND_TRY_NS + 3 * detect_ns);
         let trace = second_try_ns.into_iter().chain([wait_ns, 20 * SECOND_NS]).find_map(|wait_ns| {
-            longer.experiment.until_ns = (end_ns + wait_ns).min(limit::SIM_NS);
+            longer.setups.experiment.until_ns = (end_ns + wait_ns).min(limit::SIM_NS);
             play(&longer)
         })?;
         let leads = || {
@@ -96,12 +96,12 @@ pub fn next_step_ns(scenario: &Scenario, since_ns: u64, play: &dyn Fn(&Scenario)
 /// Finds the time by which the writes up to `since_ns` have reached every copy that they can reach, in every setup.
 pub fn copied_ns(scenario: &Scenario, since_ns: u64, play: &dyn Fn(&Scenario) -> Option<Trace>) -> u64 {
     let last_copy_ns = |mut setup: Scenario| {
-        for line in setup.experiment.script.iter_mut().filter(|line| line.at_ns > since_ns) {
+        for line in setup.setups.experiment.script.iter_mut().filter(|line| line.at_ns > since_ns) {
             line.at_ns = limit::SIM_NS;
         }
-        setup.experiment.cases[0].load = Load::None;
+        setup.setups.experiment.cases[0].load = Load::None;
         let trace = [PATIENCE_NS, MARGIN_NS].into_iter().find_map(|wait_ns| {
-            setup.experiment.until_ns = since_ns.saturating_add(wait_ns).min(limit::SIM_NS - 1);
+            setup.setups.experiment.until_ns = since_ns.saturating_add(wait_ns).min(limit::SIM_NS - 1);
             play(&setup)
         })?;
         let is_copy = |what: &EventKind| matches!(what, EventKind::Applied { .. } | EventKind::Stored { .. });
@@ -113,7 +113,7 @@ pub fn copied_ns(scenario: &Scenario, since_ns: u64, play: &dyn Fn(&Scenario) ->
 
 fn settled_ns(mut setup: Scenario, since_ns: u64, play: &dyn Fn(&Scenario) -> Option<Trace>) -> u64 {
     // Later events stay in the script, since its clients and keys shape the run.
-    for line in setup.experiment.script.iter_mut().filter(|line| line.at_ns > since_ns) {
+    for line in setup.setups.experiment.script.iter_mut().filter(|line| line.at_ns > since_ns) {
         line.at_ns = limit::SIM_NS;
     }
     let script = &setup.experiment.script;
@@ -122,7 +122,7 @@ fn settled_ns(mut setup: Scenario, since_ns: u64, play: &dyn Fn(&Scenario) -> Op
     let detect_ns = if let Detector::Timeout(ns) = setup.modes()[0].leader.detect { ns } else { 0 };
     let patience_ns = PATIENCE_NS.max(setup.experiment.timeout_ns).saturating_add(2 * detect_ns);
     let mut run_for = |wait_ns: u64| {
-        setup.experiment.until_ns = since_ns.saturating_add(wait_ns).min(limit::SIM_NS - 1);
+        setup.setups.experiment.until_ns = since_ns.saturating_add(wait_ns).min(limit::SIM_NS - 1);
         play(&setup)
     };
     let answers = |trace: &Trace| -> Vec<Option<u64>> {
@@ -153,9 +153,9 @@ fn rerouted_ns(setup: &Scenario, led_ns: u64, play: &dyn Fn(&Scenario) -> Option
     let first_later = script.iter().position(|line| line.at_ns > led_ns)?;
     let succeeds = |ns: &u64| {
         let (mut trial, at_ns) = (setup.clone(), step_after(*ns));
-        trial.experiment.script[first_later..=next].rotate_right(1);
-        trial.experiment.script[first_later].at_ns = at_ns;
-        trial.experiment.until_ns = (at_ns + MARGIN_NS).min(limit::SIM_NS - 1);
+        trial.setups.experiment.script[first_later..=next].rotate_right(1);
+        trial.setups.experiment.script[first_later].at_ns = at_ns;
+        trial.setups.experiment.until_ns = (at_ns + MARGIN_NS).min(limit::SIM_NS - 1);
         let has_failed = |op: &Operation| op.start_ns == at_ns && op.outcome == Outcome::Fail;
         play(&trial).is_some_and(|trace| !trace.operations.iter().any(has_failed))
     };

@@ -1,6 +1,6 @@
 //! The parts of a scenario that matter only for multi-leader replication.
 
-use super::{Load, Mode, Scenario, Verb};
+use super::{Load, Mode, Setups, Verb};
 use crate::{
     storage::conflict::Conflict,
     trace::Actor,
@@ -15,7 +15,7 @@ impl Mode {
     }
 }
 
-impl Scenario {
+impl Setups {
     /// The places that have a leader each: the data centres or, in Galera, the nodes. Those come from each data centre in turn.
     pub fn leader_places(&self) -> Vec<Unit> {
         let (nodes, dcs) = (self.now.nodes(), self.now.dcs());

@@ -50,6 +50,14 @@ impl Show {
     pub const TIME: Show = Show::only(Pane::Time);
     pub const QUORUM: Show = Show::only(Pane::Quorum);
     pub const STALE: Show = Show::only(Pane::Stale);
+    const SUBJECTS: Show = Show::only(Pane::Merging)
+        .with(Pane::Groups)
+        .with(Pane::Commit)
+        .with(Pane::Ranges)
+        .with(Pane::Load)
+        .with(Pane::Queries)
+        .with(Pane::Moving)
+        .with(Pane::Clocks);
 
     pub const fn only(pane: Pane) -> Self {
         Show(1 << pane as u8)
@@ -67,12 +75,29 @@ impl Show {
         Show(self.0 | Show::only(pane).0)
     }
 
+    /// Both sets together.
+    #[must_use]
+    pub const fn and(self, other: Show) -> Self {
+        Show(self.0 | other.0)
+    }
+
+    /// The views that draw the cluster or its replicated run.
+    pub(super) const fn pictures(self) -> Option<Self> {
+        Show::from_bits(self.0 & !Show::SUBJECTS.0)
+    }
+
+    /// The views that have a simulation of their own.
+    pub(super) const fn subjects(self) -> Option<Self> {
+        Show::from_bits(self.0 & Show::SUBJECTS.0)
+    }
+
+    const fn from_bits(bits: u32) -> Option<Self> {
+        if bits == 0 { None } else { Some(Show(bits)) }
+    }
+
     /// Removes a view. `None` if it was the only one.
     pub const fn without(self, pane: Pane) -> Option<Self> {
-        match self.0 & !Show::only(pane).0 {
-            0 => None,
-            left => Some(Show(left)),
-        }
+        Show::from_bits(self.0 & !Show::only(pane).0)
     }
 
     pub const fn has(self, pane: Pane) -> bool {

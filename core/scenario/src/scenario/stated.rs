@@ -2,7 +2,7 @@
 //! them anyway: Kafka's replication factor, a line that would overrule a change to the system's settings, and a line that has no
 //! effect in a text with expectations.
 
-use super::{Code, Experiment, Problem, Scenario, grammar::NONE};
+use super::{Code, Experiment, Problem, Scenario, Setups, grammar::NONE};
 use crate::scenario::key;
 use crate::{real_systems::SystemConfig, util::limit};
 use alloc::{format, string::String, vec::Vec};
@@ -68,17 +68,7 @@ impl Experiment {
     }
 }
 
-impl Scenario {
-    /// The same scenario, where the author has also written this line.
-    #[must_use]
-    pub fn stating(mut self, line: Mention) -> Scenario {
-        let stated = &mut self.experiment.stated;
-        if stated.len() < MAX_STATED && !stated.contains(&line) {
-            stated.insert(stated.partition_point(|it| *it < line), line);
-        }
-        self
-    }
-
+impl Setups {
     /// True if the author has stated a setting for the first setup.
     pub(super) fn states(&self, key: &str) -> bool {
         self.experiment.stated.iter().any(|it| it.key == key && it.setup.unwrap_or(0) == 0)
@@ -100,5 +90,17 @@ impl Scenario {
         let is_chosen = || copies != self.example().now.total_copies() || self.states("rf");
         let is_obeyed = self.modes()[0].system.as_ref().is_some_and(SystemConfig::has_replication_factor);
         if is_obeyed && is_chosen() { nodes.min(copies as usize) } else { nodes }
+    }
+}
+
+impl Scenario {
+    /// The same scenario, where the author has also written this line.
+    #[must_use]
+    pub fn stating(mut self, line: Mention) -> Scenario {
+        let stated = &mut self.setups.experiment.stated;
+        if stated.len() < MAX_STATED && !stated.contains(&line) {
+            stated.insert(stated.partition_point(|it| *it < line), line);
+        }
+        self
     }
 }

@@ -1,4 +1,4 @@
-use super::{Cluster, SETTINGS, Scenario, Vocabulary, preset, settings::Setting};
+use super::{Cluster, Pane, SETTINGS, Scenario, Setups, Show, Vocabulary, preset, settings::Setting};
 use crate::scenario::key;
 use crate::{
     protocol::consensus::Algorithm,
@@ -9,10 +9,15 @@ use alloc::{string::String, vec::Vec};
 /// The keys that choose a real system. They are applied first, so that the rest of an address can override the system's settings.
 pub(super) const KEYS: [&str; 2] = [key::SYS, key::SET];
 
-impl Scenario {
+impl Setups {
     /// The first setup with the rules and the placement that a system would choose, in place of the reader's own. Only the
     /// settings in `lines` stay.
-    pub(crate) fn as_run_by(&self, chosen: SystemConfig, lines: &[&'static str]) -> Scenario {
+    pub(crate) fn as_run_by(
+        &self,
+        chosen: SystemConfig,
+        lines: &[&'static str],
+        is_about_cluster: bool,
+    ) -> Setups {
         let (mut own, example) = (self.clone(), self.example());
 
         own.experiment.modes = [example.modes()[0].clone()].into();
@@ -21,18 +26,17 @@ impl Scenario {
         own.experiment.is_sharded = example.experiment.is_sharded;
         own.now = self.now.placed_like(&example.now);
         own.adopt_system();
-        // The layout depends on the view, and on the settings that the system leaves to its users.
-        let kept = lines.iter().chain(&[key::SHOW]).map(|key| (*key, self.setting(key)));
+        // The layout depends on the settings that the system leaves to its users.
+        let kept = lines.iter().map(|key| (*key, self.setting(key)));
         own.read_fitting(kept);
-        own.read_fitting(own.system_layout().into_iter().chain(own.plot_fields()));
+        own.read_fitting(own.layout(is_about_cluster).into_iter().chain(own.plot_fields()));
         own
     }
 
     fn read_fitting(&mut self, fields: impl Iterator<Item = (&'static str, String)>) {
         for (key, value) in fields {
             // As in `adopt_system`, a value that doesn't fit the cluster is skipped.
-            let _ =
-                self.vocabulary.setting(key).map(|(setting, variant)| setting.read(self, variant, &value));
+            self.read_quietly(key, &value);
         }
     }
 
@@ -42,7 +46,7 @@ impl Scenario {
         let is_elected = matches!(chosen.system().protocol, Protocol::Elected(..));
         for (key, value) in settings_of(&chosen) {
             // Rates of traffic have clients of their own.
-            if key == key::RETRY && self.shows_plot() {
+            if key == key::RETRY && self.plot_pane().is_some_and(|pane| self.is_about(pane)) {
                 continue;
             }
             // A consensus group asks for enough nodes for its replicas, so a larger cluster stays as it is.
@@ -52,10 +56,19 @@ impl Scenario {
             {
                 continue;
             }
-            if let Some((setting, variant)) = self.vocabulary.setting(key) {
-                // Values that don't fit this cluster are skipped: the user's own choice takes precedence.
-                let _ = setting.read(self, variant, &value);
-            }
+            // Values that don't fit this cluster are skipped: the user's own choice takes precedence.
+            self.read_quietly(key, &value);
+        }
+    }
+}
+
+impl Scenario {
+    /// Adopts the first mode's system, and shows the elections of one that has them.
+    pub(super) fn open_system(&mut self) {
+        self.setups.adopt_system();
+        let protocol = self.modes()[0].system.as_ref().map(|chosen| &chosen.system().protocol);
+        if matches!(protocol, Some(Protocol::Elected(..))) {
+            self.set_show(Show::only(Pane::Raft));
         }
     }
 }
@@ -119,7 +132,7 @@ impl SystemConfig {
 /// Builds a scenario that runs the chosen system on a small cluster.
 fn simulated(chosen: &SystemConfig) -> Scenario {
     let mut scenario = preset::first().start(Vocabulary::FULL);
-    scenario.experiment.modes[0].choose(chosen.clone());
-    scenario.adopt_system();
+    scenario.setups.experiment.modes[0].choose(chosen.clone());
+    scenario.setups.adopt_system();
     scenario
 }

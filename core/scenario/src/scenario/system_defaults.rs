@@ -1,14 +1,14 @@
 //! A real system brings its client's timeout and its elections, whether a text, an address or an edit chooses it. An address writes
 //! them only where they differ.
 
-use super::{Mode, Pane, Scenario, key, system::settings_of};
+use super::{Mode, Pane, Setups, key, system::settings_of};
 use crate::real_systems::SystemConfig;
 use alloc::string::String;
 
 /// The settings that follow from the systems, in the order in which they do. `own` has the timeouts of later setups.
 pub(crate) const KEYS: [&str; 3] = [key::TIMEOUT, key::ELECTED_MASTER, key::OWN];
 
-impl Scenario {
+impl Setups {
     /// True if any mode runs a real system.
     pub fn has_system(&self) -> bool {
         self.modes().iter().any(|mode| mode.system.is_some())
@@ -18,7 +18,8 @@ impl Scenario {
     pub fn usual_timeout(&self, mode: &Mode) -> String {
         let chosen = mode.system.as_ref();
         let of_cluster = chosen.map_or_default(settings_of).into_iter().find(|(key, _)| *key == key::TIMEOUT);
-        let of_driver = chosen.filter(|_| !self.shows(Pane::Load)).and_then(SystemConfig::client_timeout);
+        let has_own_clients = self.is_about(Pane::Load) && !self.has_requests();
+        let of_driver = if has_own_clients { None } else { chosen.and_then(SystemConfig::client_timeout) };
         let of_setting = self.vocabulary.setting(key::TIMEOUT).map(|(setting, _)| setting.default);
         match of_cluster {
             Some((_, timeout)) => timeout,
@@ -53,25 +54,25 @@ impl Scenario {
         }
     }
 
-    pub(super) fn has_same_systems(&self, other: &Scenario) -> bool {
-        let systems = |scenario: &Scenario, at: usize| {
-            let chosen = scenario.modes().get(at)?.system.as_ref()?;
+    pub(super) fn has_same_systems(&self, other: &Setups) -> bool {
+        let systems = |setups: &Setups, at: usize| {
+            let chosen = setups.modes().get(at)?.system.as_ref()?;
             Some((chosen.system(), chosen.version()))
         };
         (0..self.modes().len().max(other.modes().len())).all(|at| systems(self, at) == systems(other, at))
     }
 
     /// After an edit has chosen another system, replaces what the old ones brought. The reader's own values stay.
-    pub(super) fn follow_systems(&mut self, before: &Scenario) {
+    pub(super) fn follow_systems(&mut self, before: &Setups) {
         let mut usual = before.clone();
         usual.bring_system_defaults(&|_| false);
         self.bring_system_defaults(&|key| usual.setting(key) != before.setting(key));
     }
 
+    /// Sets a value, unless it doesn't fit.
     pub(super) fn read_quietly(&mut self, key: &str, value: &str) {
         if let Some((setting, variant)) = self.vocabulary.setting(key) {
-            // The callers' values are valid.
-            let _ = setting.read(self, variant, value);
+            let _ = setting.read_setups(self, variant, value);
         }
     }
 }

@@ -4,7 +4,7 @@
 //! that people who only look at a ring don't download the settings of Raft. Lessons have small ones too.
 
 use super::{
-    Example, Pane, Problem, SETTINGS, Scenario, ScriptLine, Setting, Topic,
+    Example, Pane, Problem, SETTINGS, Scenario, ScriptLine, Setting, Setups, Topic,
     compressed::{self, LongError},
     preset::{self, catalogue},
     settings::selection::{LOAD_SETTINGS, PLACEMENT_SETTINGS, RING_SETTINGS, TRANSACTION_SETTINGS},
@@ -26,9 +26,9 @@ pub struct Vocabulary {
     pub(super) normalize: Option<Normalize>,
     /// Completes an edit of a scenario with a plot, which it also gets. It refuses one that keeps the plot from running.
     pub(super) follow_plot: fn(&mut Scenario, &Scenario) -> Result<(), String>,
-    pub(super) bring_system_defaults: fn(&mut Scenario, IsChosen<'_>),
+    pub(super) bring_system_defaults: fn(&mut Setups, IsChosen<'_>),
     /// How a real system places its data.
-    pub(crate) layout: fn(&Scenario) -> Vec<(&'static str, String)>,
+    pub(crate) layout: fn(&Setups, bool) -> Vec<(&'static str, String)>,
     pub(crate) footing: fn(&Scenario, Pane, Option<&Trace>) -> Option<Footing>,
 }
 
@@ -48,8 +48,8 @@ static FULL: Vocabulary = Vocabulary {
     unpack: Some(compressed::unpack),
     normalize: Some(normalize),
     follow_plot: Scenario::follow_plot,
-    bring_system_defaults: Scenario::read_system_defaults,
-    layout: Scenario::layout_of_system,
+    bring_system_defaults: Setups::read_system_defaults,
+    layout: Setups::layout_of_system,
     footing: Footing::find,
 };
 static RING: Vocabulary = Vocabulary {
@@ -61,7 +61,7 @@ static RING: Vocabulary = Vocabulary {
     normalize: None,
     follow_plot: |_, _| Ok(()),
     bring_system_defaults: |_, _| {},
-    layout: |_| Vec::new(),
+    layout: |_, _| Vec::new(),
     footing: |_, _, _| None,
 };
 static PLACEMENT: Vocabulary = Vocabulary {
@@ -145,16 +145,21 @@ impl fmt::Debug for Vocabulary {
     }
 }
 
-impl Scenario {
+impl Setups {
     /// The settings and examples that edits of this scenario can use.
     pub const fn vocabulary(&self) -> &'static Vocabulary {
         self.vocabulary
     }
+}
 
+impl Scenario {
     /// Switches to a vocabulary that is at least as large as the present one.
     #[must_use]
-    pub fn with_vocabulary(self, vocabulary: &'static Vocabulary) -> Scenario {
-        Scenario { vocabulary: if vocabulary.is_full() { vocabulary } else { self.vocabulary }, ..self }
+    pub fn with_vocabulary(mut self, vocabulary: &'static Vocabulary) -> Scenario {
+        if vocabulary.is_full() {
+            self.setups.vocabulary = vocabulary;
+        }
+        self
     }
 }
 
@@ -183,14 +188,14 @@ mod tests {
     fn both_vocabularies_read_edit_and_write_a_ring_alike() {
         let edits = [
             Edit::AddNode,
-            Edit::set("vnodes", 7),
+            Edit::written("vnodes", 7),
             Edit::Power(Unit::Node(NodeId(2)), false),
             Edit::RemoveNode(NodeId(1)),
             Edit::AddRack(DcId(1)),
             Edit::Place(PlacementKind::Spread),
             Edit::Compare(Some(PlacementKind::Random)),
-            Edit::set("kseed", 3),
-            Edit::set("theme", "dark"),
+            Edit::written("kseed", 3),
+            Edit::written("theme", "dark"),
         ];
         for preset in Vocabulary::RING.presets() {
             let address = format!("v=2&s={}", preset.id);
@@ -218,7 +223,8 @@ mod tests {
     #[test]
     fn other_settings_and_examples_need_the_full_vocabulary() {
         let ring = Vocabulary::RING.read("v=2&s=ring").expect("a ring");
-        for edit in [Edit::set("ack", "semi.1"), Edit::Preset(preset::find("raft").expect("an example"))] {
+        for edit in [Edit::written("ack", "semi.1"), Edit::Preset(preset::find("raft").expect("an example"))]
+        {
             assert!(ring.with_edit(&edit).is_err());
             assert!(ring.clone().with_vocabulary(Vocabulary::FULL).with_edit(&edit).is_ok());
         }

@@ -46,7 +46,7 @@ impl Study for Elections {
         let partition = Some(worst.unwrap_or(story.partition)).filter(|group| *group != logged)?;
         let key = trace.texts.get(trace.operations.iter().find(|op| op.partition == partition)?.key);
         let script: Vec<_> = story.script.iter().map(ScriptLine::line).collect();
-        let edits = [Edit::set(key::DO, script.join("_")), Edit::set(key::PICK, Text::escape(key))];
+        let edits = [Edit::written(key::DO, script.join("_")), Edit::written(key::PICK, Text::escape(key))];
         let scenario = self.scenario.with_edits(&edits).ok()?;
         let again = Runner::new(&scenario, 0).ok()?.run_with(&engine::ELECTIONS).ok()?;
         (again.trace().operations == trace.operations).then(|| (finder::ELECTIONS.study)(again))

@@ -151,7 +151,7 @@ const fn guarantee_of(kind: FactKind) -> Option<Guarantee> {
 }
 
 fn expectations(scenario: &Scenario, setup: usize) -> impl Iterator<Item = &Expectation> {
-    let all = scenario.narration().expectations.iter();
+    let all = scenario.expectations().iter();
     all.filter(move |it| it.setup.is_none_or(|number| number == setup + 1))
 }
 

@@ -122,8 +122,10 @@ fn bar(story: ClockStory) -> Vec<BarItem> {
     let choice = |(_, story): (&str, ClockStory)| {
         let Description { title, example, settings, .. } = describe(story);
         let example = preset::find(example).unwrap_or(preset::first()).scenario();
-        let edits =
-            settings.iter().chain(&[key::CLOCKS, key::AT]).map(|key| Edit::set(key, example.setting(key)));
+        let edits = settings
+            .iter()
+            .chain(&[key::CLOCKS, key::AT])
+            .map(|key| Edit::written(key, example.setting(key)));
         Choice::new(title, edits.collect::<Vec<_>>())
     };
     let choices = ClockStory::words().into_iter().map(choice).collect();
@@ -164,7 +166,7 @@ fn headline(options: &ClockOptions) -> Headline {
 fn suggestions(options: &ClockOptions) -> Vec<Choice> {
     let ClockOptions { story, ahead_ns, behind_ns, bound_ns, replication_ns, pause_ns, age_ns, .. } =
         *options;
-    let set = |key, ns: u64| Edit::set(key, format!("{}ns", ns.min(limit::CLOCK_NS)));
+    let set = |key, ns: u64| Edit::written(key, format!("{}ns", ns.min(limit::CLOCK_NS)));
     // The clock error that the bound has to cover, and an offset for n1's clock that is meant to defeat the safeguard.
     // That offset has room to spare, and is kept round because the reader sees it.
     let (error_ns, breaking_ns) = match story {
@@ -196,13 +198,15 @@ fn suggestions(options: &ClockOptions) -> Vec<Choice> {
                 ClockStory::Restart => "restarts",
                 ClockStory::Follower => "the check",
             };
-            Choice::new(format!("With and without {safeguard}"), [Edit::set(key::GUARD, "both")])
+            Choice::new(format!("With and without {safeguard}"), [Edit::written(key::GUARD, "both")])
         }
         ClockStory::Wait if replication_ns < 20_000_000 => {
-            Choice::new("Replicate further away", [Edit::set(key::REPLICATE, "20ms")])
+            Choice::new("Replicate further away", [Edit::written(key::REPLICATE, "20ms")])
         }
-        _ if pause_ns < 400_000_000 => Choice::new("Let Ben start later", [Edit::set(key::PAUSE, "800ms")]),
-        _ => Choice::new("Let Ben start sooner", [Edit::set(key::PAUSE, "100ms")]),
+        _ if pause_ns < 400_000_000 => {
+            Choice::new("Let Ben start later", [Edit::written(key::PAUSE, "800ms")])
+        }
+        _ => Choice::new("Let Ben start sooner", [Edit::written(key::PAUSE, "100ms")]),
     });
     choices
 }

@@ -11,7 +11,7 @@ use quorate_model::{
 pub(super) const CLOSES: [&str; 2] = [key::ANN_CLOSES, key::BEN_CLOSES];
 
 fn set(label: &str, key: &str, value: &str) -> Choice {
-    Choice::new(label, [Edit::set(key, value)])
+    Choice::new(label, [Edit::written(key, value)])
 }
 
 /// Drops the choices that would change nothing.
@@ -30,7 +30,7 @@ fn worst_crash(scenario: &Scenario) -> Choice {
 
 /// Removes the coordinator's replicas and crashes it. The crash time is recomputed, because the coordinator is now faster.
 fn crash_alone(scenario: &Scenario) -> Choice {
-    let edit = Edit::set(key::STANDBY, "off");
+    let edit = Edit::written(key::STANDBY, "off");
     let crash = worst_crash(scenario.with_edit(&edit).as_ref().unwrap_or(scenario));
     Choice::new("Crash it without replicas", [edit].into_iter().chain(crash.edits).collect::<Vec<_>>())
 }
@@ -94,7 +94,8 @@ pub(super) fn suggestions(scenario: &Scenario) -> Vec<Choice> {
             CommitStory::LostUpdate => ("Show write skew", "write-skew", "snapshot"),
             _ => ("Show a dirty read", "dirty-read", "uncommitted"),
         };
-        let other = Choice::new(label, [Edit::set(key::COMMIT, story), Edit::set(key::ISOLATION, isolation)]);
+        let other =
+            Choice::new(label, [Edit::written(key::COMMIT, story), Edit::written(key::ISOLATION, isolation)]);
         let level = match options.isolation {
             Isolation::Uncommitted => set("Use read committed", "isolation", "committed"),
             Isolation::Committed => set("Use snapshot isolation", "isolation", "snapshot"),

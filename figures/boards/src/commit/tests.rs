@@ -59,7 +59,10 @@ fn the_crash_can_be_dragged() {
     let crate::grip::Move::Edit(edits, _) = grip.drag(middle, (middle.0 + 40.0, middle.1)) else {
         panic!("no edit")
     };
-    assert_eq!(edits, [quorate_model::scenario::Edit::set("crash", format!("{}000000ns", crash_ms + 10))]);
+    assert_eq!(
+        edits,
+        [quorate_model::scenario::Edit::written("crash", format!("{}000000ns", crash_ms + 10))]
+    );
 }
 
 #[test]

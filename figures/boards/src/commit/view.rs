@@ -76,7 +76,7 @@ fn check(run: &Run) -> Result<(), Obstacle> {
     }
     Err(Obstacle {
         reason: "This view needs a run of 40 to 300 ms.".into(),
-        fix: Some(Choice::new("Simulate 120 ms", [Edit::set(key::UNTIL, "120ms")])),
+        fix: Some(Choice::new("Simulate 120 ms", [Edit::written(key::UNTIL, "120ms")])),
     })
 }
 

@@ -21,7 +21,7 @@ pub(super) fn idle_ns(setup: &Setup) -> u64 {
 }
 
 fn sleep(setup: &Setup, sleeps: bool) -> Edit {
-    Edit::set(key::IDLE, if sleeps { format!("{}ns", idle_ns(setup)) } else { "never".into() })
+    Edit::written(key::IDLE, if sleeps { format!("{}ns", idle_ns(setup)) } else { "never".into() })
 }
 
 /// A choice that crashes or restarts a node at the start of a heartbeat interval. At the end of the run, it picks an earlier time
@@ -42,7 +42,7 @@ fn power(outcome: &Outcome, node: usize, turns_on: bool, at_ns: u64) -> Option<C
 
 pub(super) fn of_node(outcome: &Outcome, node: usize, is_up: bool, at_ns: u64) -> Vec<Choice> {
     let has_events = !outcome.scenario.experiment().script_lines().is_empty();
-    let clear = has_events.then(|| Choice::new("Remove all events", [Edit::set(key::DO, "none")]));
+    let clear = has_events.then(|| Choice::new("Remove all events", [Edit::written(key::DO, "none")]));
     power(outcome, node, !is_up, at_ns).into_iter().chain(clear).collect()
 }
 
@@ -51,10 +51,10 @@ pub(super) fn of_heartbeats(setup: &Setup, fact: String) -> Target {
     let method = |(name, coalesces, sleeps): (&str, bool, bool)| {
         Choice::new(
             name,
-            [Edit::set(key::COALESCE, if coalesces { "on" } else { "off" }), sleep(setup, sleeps)],
+            [Edit::written(key::COALESCE, if coalesces { "on" } else { "off" }), sleep(setup, sleeps)],
         )
     };
-    let count = |count: u32| Choice::new(counted(count.into()), [Edit::set(key::GROUPS, count)]);
+    let count = |count: u32| Choice::new(counted(count.into()), [Edit::written(key::GROUPS, count)]);
     Target::new("Heartbeats".into(), fact, METHODS.map(method).into())
         .with_group("Groups", COUNTS.map(count).into())
 }
@@ -68,7 +68,7 @@ pub(super) fn bar(outcome: &Outcome) -> Vec<BarItem> {
 
 pub(super) fn suggestions(outcome: &Outcome, at_ns: u64) -> Vec<Choice> {
     let (setup, options) = (&outcome.setup, outcome.setup.options);
-    let set = |label: &str, key, value: &str| Choice::new(label, [Edit::set(key, value)]);
+    let set = |label: &str, key, value: &str| Choice::new(label, [Edit::written(key, value)]);
     let to_sleep =
         options.idle_ns.is_none().then(|| Choice::new("Let idle groups sleep", [sleep(setup, true)]));
     let nodes = &outcome.sample_at(at_ns).nodes;

@@ -143,7 +143,7 @@ impl Outcome {
         self.costs.get_or_init(|| costs::rows(&self.setup))
     }
 
-    pub(super) const fn until_ns(&self) -> u64 {
+    pub(super) fn until_ns(&self) -> u64 {
         self.scenario.experiment().until_ns()
     }
 
@@ -176,25 +176,25 @@ fn check(run: &Run) -> Result<(), Obstacle> {
     let (heartbeat_ns, experiment) = (scenario.raft_heartbeat_ns(), scenario.experiment());
     let (reason, label, edit) = match () {
         () if scenario.now().nodes().len() > limit::GROUP_NODES => {
-            ("Many groups are simulated on at most 12 nodes.", "Use 5 nodes", Edit::set(key::NODES, 5))
+            ("Many groups are simulated on at most 12 nodes.", "Use 5 nodes", Edit::written(key::NODES, 5))
         }
         () if scenario.now().replicas() > limit::GROUP_SIZE => {
-            ("A group can have at most 7 replicas here.", "Use 3 replicas", Edit::set(key::RF, 3))
+            ("A group can have at most 7 replicas here.", "Use 3 replicas", Edit::written(key::RF, 3))
         }
         () if experiment.script_lines().len() > limit::RAFT_LINES => (
             "Many groups are simulated with at most 100 events.",
             "Remove the events",
-            Edit::set(key::DO, "none"),
+            Edit::written(key::DO, "none"),
         ),
         () if 2 * heartbeat_ns > scenario.raft().rules.timeout_ns[0] => (
             "Leaders must send at least two heartbeats per election timeout.",
             "Send heartbeats more often",
-            Edit::set(key::BEAT, "auto"),
+            Edit::written(key::BEAT, "auto"),
         ),
         () if !(5..=limit::GROUP_ROUNDS).contains(&experiment.until_ns().div_ceil(heartbeat_ns)) => (
             "A run with many groups must last 5 to 300 heartbeat intervals.",
             "Simulate 30 intervals",
-            Edit::set(key::UNTIL, format!("{}ns", 30 * heartbeat_ns)),
+            Edit::written(key::UNTIL, format!("{}ns", 30 * heartbeat_ns)),
         ),
         () => return Ok(()),
     };

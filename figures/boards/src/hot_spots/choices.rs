@@ -40,7 +40,7 @@ pub(super) fn with_last_step(scenario: &Scenario, step: &[Cure]) -> Vec<(u64, Cu
 }
 
 pub(super) fn set_cures(label: impl Into<String>, case: usize, cures: &[(u64, Cure)]) -> Choice {
-    Choice::new(label, [Edit::set(&key::of(key::CURES, suffix(case)), Cure::words(cures))])
+    Choice::new(label, [Edit::written(&key::of(key::CURES, suffix(case)), Cure::words(cures))])
 }
 
 /// Choices that end a retry storm.
@@ -53,7 +53,7 @@ pub(super) fn against_retries(scenario: &Scenario) -> Vec<Choice> {
     let useful = all
         .into_iter()
         .filter(|(_, key, value)| scenario.experiment().retries() > 0 && scenario.setting(key) != *value);
-    useful.map(|(label, key, value)| Choice::new(label, [Edit::set(key, value)])).collect()
+    useful.map(|(label, key, value)| Choice::new(label, [Edit::written(key, value)])).collect()
 }
 
 /// The cures that suit a hot node, each applied at `at_ns`.
@@ -142,7 +142,7 @@ pub fn replication(scenario: &Scenario) -> BarItem {
     let experiment = scenario.experiment();
     let now = if experiment.traits().has_elections { "raft" } else { experiment.replication().id() };
     let chosen = KINDS.iter().position(|(_, id)| *id == now);
-    let choices = KINDS.map(|(label, id)| Choice::new(label, [Edit::set(key::REPL, id)]));
+    let choices = KINDS.map(|(label, id)| Choice::new(label, [Edit::written(key::REPL, id)]));
     BarItem::List { label: "Replication".into(), chosen: chosen.unwrap_or(0), choices: choices.into() }
 }
 
@@ -154,11 +154,11 @@ pub(super) fn bar(scenario: &Scenario, at_ns: u64) -> Vec<BarItem> {
     let (experiment, options) = (scenario.experiment(), scenario.load());
     if let [_, _, ..] = experiment.cases() {
         let alone = |(at, case): (usize, &quorate_model::scenario::Case)| {
-            let copy = |key: &str| Edit::set(key, scenario.setting(&format!("{key}{}", suffix(at))));
+            let copy = |key: &str| Edit::written(key, scenario.setting(&format!("{key}{}", suffix(at))));
             let edits: Vec<Edit> = [key::LOAD, key::SURGE, key::LAYOUT, key::CURES]
                 .map(copy)
                 .into_iter()
-                .chain([Edit::set(key::CASES, 1)])
+                .chain([Edit::written(key::CASES, 1)])
                 .collect();
             Choice::new(super::text::subject(case), edits)
         };
@@ -193,7 +193,7 @@ fn retries(scenario: &Scenario) -> BarItem {
     let choice = |count: &u32| {
         Choice::new(
             crate::text::several(*count, "retry", "retries"),
-            [Edit::set(key::RETRY, format!("{count}.{}ns", scenario.experiment().retry_wait_ns()))],
+            [Edit::written(key::RETRY, format!("{count}.{}ns", scenario.experiment().retry_wait_ns()))],
         )
     };
     BarItem::List {
@@ -206,9 +206,12 @@ fn retries(scenario: &Scenario) -> BarItem {
 fn pattern(scenario: &Scenario) -> BarItem {
     let choice = |(label, load, layout): (&str, &str, KeyLayout)| {
         let example = (load == "listed" && scenario.load().counts.is_empty())
-            .then(|| Edit::set(key::COUNTS, "shoes.900_socks.300_hats.50"));
-        let edits =
-            [Edit::set(key::LOAD, load), Edit::set(key::LAYOUT, layout.id()), Edit::set(key::CURES, "none")];
+            .then(|| Edit::written(key::COUNTS, "shoes.900_socks.300_hats.50"));
+        let edits = [
+            Edit::written(key::LOAD, load),
+            Edit::written(key::LAYOUT, layout.id()),
+            Edit::written(key::CURES, "none"),
+        ];
         Choice::new(label, edits.into_iter().chain(example).collect::<Vec<_>>())
     };
     let now = scenario.setting(key::LOAD);
@@ -223,7 +226,7 @@ fn pattern(scenario: &Scenario) -> BarItem {
 pub(super) fn suggestions(scenario: &Scenario, stories: &[Story], trials: &Trials) -> Vec<Choice> {
     let (experiment, options, story) = (scenario.experiment(), scenario.load(), &stories[0]);
     let set = |label: &str, key: &str, value: &str| {
-        (scenario.setting(key) != value).then(|| Choice::new(label, [Edit::set(key, value)]))
+        (scenario.setting(key) != value).then(|| Choice::new(label, [Edit::written(key, value)]))
     };
     let other_mix = if options.writes_ppm < 500_000 {
         set("Make them writes", "mix", "100pct")

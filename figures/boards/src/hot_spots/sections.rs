@@ -32,10 +32,8 @@ pub(super) fn all(scenario: &Scenario, stories: &[Story], width: f64) -> Vec<Sec
     let [story] = stories else { return stories.iter().filter_map(|story| steps(scenario, story)).collect() };
     let has_followers =
         story.run.samples.iter().any(|sample| sample.nodes.iter().any(|node| node.replicated > 0.0));
-    let nodes = Section {
-        table: Some(nodes(story)),
-        ..chart(story, has_followers, scenario.experiment().moment_ns(), width)
-    };
+    let nodes =
+        Section { table: Some(nodes(story)), ..chart(story, has_followers, scenario.moment_ns(), width) };
     let writes = Section {
         table: Some(one_client()),
         is_folded: true,

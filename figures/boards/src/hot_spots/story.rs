@@ -78,7 +78,9 @@ impl Story {
             (at_ns, LoadRun::new(scenario, &Case { cures, ..case.clone() }))
         };
         let untreated = distinct(run.cures.iter().map(|cure| cure.at_ns)).into_iter().map(before).collect();
-        let with = |key, value| Some(LoadRun::new(&scenario.with_edit(&Edit::set(key, value)).ok()?, case));
+        let with = |key, value| {
+            Some(LoadRun::new(scenario.with_edit(&Edit::written(key, value)).ok()?.setups(), case))
+        };
         let has_cascade =
             options.evict_ns.is_some() && with("evict", "never").is_some_and(|it| is_cascade(&run, &it));
         let ends_overloaded = |run: &LoadRun| run.settled(0, run.until_ns).peak_load() > FULL;

@@ -91,20 +91,20 @@ fn check(run: &Run) -> Result<(), Obstacle> {
         Limit::TooShort => (
             "Hot spots need a run of at least 10 seconds.",
             "Simulate 3 minutes",
-            Edit::set(key::UNTIL, "180s"),
+            Edit::written(key::UNTIL, "180s"),
         ),
         Limit::Nodes => {
-            ("Hot spots are simulated for at most 64 nodes.", "Use 12 nodes", Edit::set(key::NODES, 12))
+            ("Hot spots are simulated for at most 64 nodes.", "Use 12 nodes", Edit::written(key::NODES, 12))
         }
         Limit::Partitions => (
             "Hot spots are simulated for at most 256 partitions.",
             "Use 120 partitions",
-            Edit::set(key::PARTS, 120),
+            Edit::written(key::PARTS, 120),
         ),
         Limit::Retries => (
             "Hot spots are simulated with at most 10 retries.",
             "Retry 3 times",
-            Edit::set(key::RETRY, "3.100ms"),
+            Edit::written(key::RETRY, "3.100ms"),
         ),
         Limit::Work => (
             "This would take too long to simulate. Use fewer partitions, copies, events, or requests at a time.",

@@ -12,7 +12,7 @@ use quorate_model::{
 };
 
 fn appended(edits: &[OfflineEdit], edit: OfflineEdit) -> Edit {
-    Edit::set(key::EDITS, OfflineEdit::words(&[edits, &[edit]].concat()))
+    Edit::written(key::EDITS, OfflineEdit::words(&[edits, &[edit]].concat()))
 }
 
 pub(super) fn change(options: &MergingOptions, copy: usize, action: &str, change: OfflineChange) -> Choice {
@@ -54,13 +54,13 @@ pub fn second_milk(options: &MergingOptions) -> Option<Choice> {
     Some(if others.len() == options.edits.len() {
         change(options, 1, "adds milk again", milk)
     } else {
-        Choice::new("Undo Ben’s milk", [Edit::set(key::EDITS, OfflineEdit::words(&others))])
+        Choice::new("Undo Ben’s milk", [Edit::written(key::EDITS, OfflineEdit::words(&others))])
     })
 }
 
 pub fn repeat_sync(options: &MergingOptions) -> Choice {
     let (label, syncs) = if options.syncs == 1 { ("Sync twice", 2) } else { ("Sync once", 1) };
-    Choice::new(label, [Edit::set(key::SYNCS, syncs)])
+    Choice::new(label, [Edit::written(key::SYNCS, syncs)])
 }
 
 /// A choice that reorders the edits since the last sync, so that the other person edits last.
@@ -71,7 +71,7 @@ pub fn swap_order(options: &MergingOptions) -> Option<Choice> {
     edits[start..].order_by_key(|edit| matches!(edit, OfflineEdit::Change(copy, _) if *copy != last));
     Some(Choice::new(
         format!("Let {} edit last", NAMES[1 - last]),
-        [Edit::set(key::EDITS, OfflineEdit::words(&edits))],
+        [Edit::written(key::EDITS, OfflineEdit::words(&edits))],
     ))
 }
 

@@ -17,7 +17,7 @@ use quorate_model::{
 const DRAG_STEPS: u64 = 60;
 
 fn set(label: &str, key: &'static str, value: impl ToString + Copy) -> Choice {
-    Choice::new(label, [Edit::set(key, value.to_string())])
+    Choice::new(label, [Edit::written(key, value.to_string())])
 }
 
 pub(super) fn miss_deletes() -> Choice {
@@ -43,7 +43,7 @@ pub(super) fn lag(story: &Story, lag_ns: u64) -> String {
 
 pub(super) fn lags(story: &Story) -> Vec<Choice> {
     let choice = |&(lag_ns, _): &(u64, u64)| {
-        let edits = [Edit::set(key::CUTOVER, format!("{lag_ns}ns")), Edit::set(key::HOLD, "never")];
+        let edits = [Edit::written(key::CUTOVER, format!("{lag_ns}ns")), Edit::written(key::HOLD, "never")];
         Choice::new(format!("Switch at a lag of {}", duration::coarse(lag_ns)), edits)
     };
     story.pauses.iter().map(choice).collect()

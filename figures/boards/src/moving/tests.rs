@@ -78,7 +78,7 @@ fn a_drag_of_the_switch_to_the_left_raises_its_lag() {
     let board = (BOARD.draw)(&results("cutover=600s&hold=never"), 1_216.0.into(), false);
     let grip = board.targets.iter().find_map(|(_, target)| target.grip.as_ref()).unwrap();
     let lag_after = |pixels: f64| grip.drag((500.0, 0.0), (500.0 + pixels, 9.0));
-    let lag = |seconds: u64| Move::of(Edit::set("cutover", format!("{}ns", seconds * SECOND_NS)));
+    let lag = |seconds: u64| Move::of(Edit::written("cutover", format!("{}ns", seconds * SECOND_NS)));
     // The copy takes 1,707 s, so a step of 4 px is 29 s.
     assert_eq!([0.0, -8.0, 900.0, -900.0].map(lag_after), [600, 658, 0, 1_707].map(lag));
 }

@@ -182,13 +182,15 @@ fn check(run: &Run) -> Result<(), Obstacle> {
     }
     let (reason, label, edit) = match Limit::broken_by(run.scenario()) {
         None => return Ok(()),
-        Some(Limit::CopyRate) => {
-            ("A node can copy at most 200 MB per second here.", "Copy at 100 MB/s", Edit::set(key::MOVE, 100))
-        }
+        Some(Limit::CopyRate) => (
+            "A node can copy at most 200 MB per second here.",
+            "Copy at 100 MB/s",
+            Edit::written(key::MOVE, 100),
+        ),
         Some(Limit::Capacity) => (
             "The old node can’t serve its requests even without a move. Raise “node capacity”, or lower “requests per second”.",
             "Use a bigger node",
-            Edit::set(key::CAP, run.scenario().load().rate.saturating_mul(5).min(limit::REQUESTS_PER_S)),
+            Edit::written(key::CAP, run.scenario().load().rate.saturating_mul(5).min(limit::REQUESTS_PER_S)),
         ),
     };
     Err(Obstacle { reason: reason.into(), fix: Some(Choice::new(label, [edit])) })

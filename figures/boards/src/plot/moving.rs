@@ -42,7 +42,7 @@ pub(crate) static NARRATOR: Narrator = Narrator {
     bar: |_| [key::SIZE, key::REPLAY, key::CUTOVER].map(|key| BarItem::Setting(key.into())).into(),
     suggestions: |scenario| {
         let choice = |label, key, value: &str| {
-            (scenario.setting(key) != value).then(|| Choice::new(label, [Edit::set(key, value)]))
+            (scenario.setting(key) != value).then(|| Choice::new(label, [Edit::written(key, value)]))
         };
         let all = [
             choice("Switch at a lag of 1 min", "cutover", "60s"),

@@ -93,7 +93,8 @@ const fn fill_of(colour: Colour) -> Paint {
 
 /// A target whose menu sets the colour in a request.
 fn colour_menu(verb: &str, key: &str, title: String) -> Target {
-    let choice = |(word, _): (&str, Colour)| Choice::new(format!("{verb} {word}"), [Edit::set(key, word)]);
+    let choice =
+        |(word, _): (&str, Colour)| Choice::new(format!("{verb} {word}"), [Edit::written(key, word)]);
     Target::new(title, "Choose a colour.".into(), Colour::words().into_iter().map(choice).collect())
 }
 
@@ -287,16 +288,16 @@ pub(super) fn section(options: &QueryOptions) -> Section {
 pub(super) fn suggestions(options: &QueryOptions) -> Vec<Choice> {
     let is_early = options.search_ns < options.index_lag_ns;
     let time = if is_early {
-        Choice::new("Search later", [Edit::set(key::SEARCH, format!("{}ns", options.index_lag_ns))])
+        Choice::new("Search later", [Edit::written(key::SEARCH, format!("{}ns", options.index_lag_ns))])
     } else {
-        Choice::new("Search at once", [Edit::set(key::SEARCH, 0), Edit::set(key::INDEX_LAG, "30ms")])
+        Choice::new("Search at once", [Edit::written(key::SEARCH, 0), Edit::written(key::INDEX_LAG, "30ms")])
     };
     let (label, index) = if options.indexes.contains(&IndexKind::Table) {
         ("Try a local index", "local_global")
     } else {
         ("Try a second table", "global_table")
     };
-    vec![time, Choice::new(label, [Edit::set(key::INDEX, index)])]
+    vec![time, Choice::new(label, [Edit::written(key::INDEX, index)])]
 }
 
 pub(super) fn sheet(options: &QueryOptions) -> Sheet {

@@ -114,8 +114,11 @@ fn draw_options(board: &mut Board, chosen: OrderKey) -> f64 {
         ));
         board.add(bold(text(centre, &format!("By {word}"), 15.0, ink)));
         let fact = format!("{}% ask every partition.", Design::new(key).multi_partition_percent());
-        let target =
-            Target::new(title(key).into(), fact, vec![Choice::new(title(key), [Edit::set(key::BY, word)])]);
+        let target = Target::new(
+            title(key).into(),
+            fact,
+            vec![Choice::new(title(key), [Edit::written(key::BY, word)])],
+        );
         let area = [centre.0 - width / 2.0, 2.0, width, OPTION_HEIGHT];
         board.targets.push((area, Target { is_chosen: Some(key == chosen), ..target }));
     }
@@ -177,7 +180,9 @@ pub(super) fn section() -> Section {
 
 pub(super) fn suggestions(chosen: OrderKey) -> Vec<Choice> {
     let others = OrderKey::words().into_iter().filter(|(_, key)| *key != chosen);
-    others.map(|(word, _)| Choice::new(format!("Partition by {word}"), [Edit::set(key::BY, word)])).collect()
+    others
+        .map(|(word, _)| Choice::new(format!("Partition by {word}"), [Edit::written(key::BY, word)]))
+        .collect()
 }
 
 pub(super) fn sheet() -> Sheet {

@@ -173,10 +173,10 @@ pub(super) fn suggestions(scenario: &Scenario) -> Vec<Choice> {
         if options.is_map_down { ("Start the service", "off") } else { ("Take the service down", "on") };
     let routers = if options.routers == 1_000 { 20 } else { 1_000 };
     vec![
-        Choice::new(label, [Edit::set(key::MAP_DOWN, is_down)]),
+        Choice::new(label, [Edit::written(key::MAP_DOWN, is_down)]),
         Choice::new(
             format!("Use {} routers", counted(routers)),
-            [Edit::set(key::ROUTERS, routers), Edit::set(key::UNTIL, "10s")],
+            [Edit::written(key::ROUTERS, routers), Edit::written(key::UNTIL, "10s")],
         ),
     ]
 }

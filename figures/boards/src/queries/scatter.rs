@@ -244,8 +244,8 @@ pub(super) fn suggestions(scenario: &Scenario) -> Vec<Choice> {
         ("0.1% slow answers", "1000ppm")
     };
     vec![
-        Choice::new(format!("Ask {fanout} partitions"), [Edit::set(key::FANOUT, fanout)]),
-        Choice::new(label, [Edit::set(key::TAIL, tail)]),
+        Choice::new(format!("Ask {fanout} partitions"), [Edit::written(key::FANOUT, fanout)]),
+        Choice::new(label, [Edit::written(key::TAIL, tail)]),
     ]
 }
 

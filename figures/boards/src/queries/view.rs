@@ -111,7 +111,11 @@ fn bar(scenario: &Scenario) -> Vec<BarItem> {
         let until = if panel == QueryPanel::Routing { "6s" } else { "200ms" };
         Choice::new(
             crate::text::lower(describe(panel).title),
-            [Edit::set(key::QUERY, word), Edit::set(key::UNTIL, until), Edit::set(key::AT, "end")],
+            [
+                Edit::written(key::QUERY, word),
+                Edit::written(key::UNTIL, until),
+                Edit::written(key::AT, "end"),
+            ],
         )
     };
     let list = BarItem::List {

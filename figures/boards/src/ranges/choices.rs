@@ -29,7 +29,7 @@ pub(super) fn of_range(
     let choice = |label: String, change| {
         Choice::new(
             label,
-            [Edit::set(key::OPS, RangeChange::words(&[&changes[..], &[(at_ns, change)]].concat()))],
+            [Edit::written(key::OPS, RangeChange::words(&[&changes[..], &[(at_ns, change)]].concat()))],
         )
     };
     if changes.len() >= limit::LIST_ITEMS || text::is_giant(run, block) {
@@ -74,7 +74,7 @@ fn systems(scenario: &Scenario) -> BarItem {
     let known: Vec<&RangeDefaults> = ranges::ALL.iter().filter(|system| system.split_mb.is_some()).collect();
     let choice = |label: String, [split, first, merge, rate]: [Option<u32>; 4]| {
         let set = |key, value: Option<u32>, none: &str| {
-            Edit::set(key, value.map_or_else(|| none.into(), |value| value.to_string()))
+            Edit::written(key, value.map_or_else(|| none.into(), |value| value.to_string()))
         };
         let size_mb = scenario.load().size_mb.min(split.unwrap_or(1).saturating_mul(super::view::MAX_SPLITS));
         Choice::new(
@@ -84,7 +84,7 @@ fn systems(scenario: &Scenario) -> BarItem {
                 set(key::SPLIT_FIRST, first, "none"),
                 set(key::JOIN, merge, "never"),
                 set(key::SPLIT_RATE, rate, "never"),
-                Edit::set(key::SIZE, size_mb),
+                Edit::written(key::SIZE, size_mb),
             ],
         )
     };
@@ -107,14 +107,14 @@ fn systems(scenario: &Scenario) -> BarItem {
 pub(super) fn suggestions(scenario: &Scenario) -> Vec<Choice> {
     let (options, load) = (scenario.ranges(), scenario.experiment().load());
     let set = |label: &str, key: &str, value: &str| {
-        (scenario.setting(key) != value).then(|| Choice::new(label, [Edit::set(key, value)]))
+        (scenario.setting(key) != value).then(|| Choice::new(label, [Edit::written(key, value)]))
     };
     let keys = match load {
         Load::Sequential => set("Use names as keys", "load", "none"),
         Load::Celebrity(_) => set("Remove the giant key", "load", "none"),
         _ => Some(Choice::new(
             "Use timestamps as keys",
-            [Edit::set(key::LOAD, "sequential"), Edit::set(key::UNTIL, "2400s")],
+            [Edit::written(key::LOAD, "sequential"), Edit::written(key::UNTIL, "2400s")],
         )),
     };
     let other = match () {

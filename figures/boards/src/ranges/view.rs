@@ -92,15 +92,15 @@ fn check(run: &Run) -> Result<(), Obstacle> {
         () if scenario.experiment().until_ns() < 10 * SECOND_NS => (
             "Ranges need a run of at least 10 seconds.",
             "Simulate 15 minutes",
-            Edit::set(key::UNTIL, "900s"),
+            Edit::written(key::UNTIL, "900s"),
         ),
         () if scenario.now().nodes().len() > limit::SIM_NODES as usize => {
-            ("Ranges are simulated for at most 64 nodes.", "Use 12 nodes", Edit::set(key::NODES, 12))
+            ("Ranges are simulated for at most 64 nodes.", "Use 12 nodes", Edit::written(key::NODES, 12))
         }
         () if size_mb.div_ceil(split_mb) > MAX_SPLITS => (
             "This table would have too many ranges to simulate.",
             "Load less data",
-            Edit::set(key::SIZE, split_mb * MAX_SPLITS),
+            Edit::written(key::SIZE, split_mb * MAX_SPLITS),
         ),
         () => return Ok(()),
     };

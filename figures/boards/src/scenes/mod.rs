@@ -108,7 +108,7 @@ impl StepGrip {
 
     fn moved(&self, steps: i64) -> Move {
         let ns = self.now_ns.saturating_add_signed(steps.saturating_mul(self.step_ns)).min(self.most_ns);
-        Move::of(Edit::set(self.key, format!("{ns}ns")))
+        Move::of(Edit::written(self.key, format!("{ns}ns")))
     }
 
     pub(crate) fn add_to(self, target: Target) -> Target {

@@ -32,7 +32,7 @@ impl Track {
         steps.dedup();
         marks.order_by(|a, b| (a.at_ns, b.kind, &a.label).cmp(&(b.at_ns, a.kind, &b.label)));
         marks.dedup();
-        let opening_ns = scenario.example().experiment().moment_ns();
+        let opening_ns = scenario.example().moment_ns();
         Track {
             until_ns: scenario.experiment().until_ns(),
             opening_ns,

@@ -98,7 +98,7 @@ impl BarItem {
     pub fn nodes(cluster: &quorate_model::scenario::Cluster, least: u32) -> Self {
         let counts = (least..=10).chain([12, 15, 20, 30]);
         BarItem::numbers(("Nodes", ["node", "nodes"]), cluster.nodes().len() as u32, counts, |count| {
-            vec![Edit::set(key::NODES, count)]
+            vec![Edit::written(key::NODES, count)]
         })
     }
 
@@ -133,7 +133,7 @@ impl Choice {
 
     /// A choice that moves the player to `at_ns`.
     pub fn go_to(label: String, at_ns: u64) -> Self {
-        Choice::new(label, [Edit::set(key::AT, format!("{at_ns}ns"))])
+        Choice::new(label, [Edit::written(key::AT, format!("{at_ns}ns"))])
     }
 }
 

@@ -28,7 +28,7 @@ impl Results {
 
     /// Computes the results needed to draw `views`, at the time that the scenario specifies.
     pub fn for_views(run: Shared<Run>, views: impl IntoIterator<Item = &'static View>) -> Self {
-        let at_ns = run.scenario().experiment().moment_ns();
+        let at_ns = run.scenario().moment_ns();
         let results = Results { at_ns, ..Results::new(run) };
         views.into_iter().fold(results, |results, view| (view.add_results)(results))
     }

@@ -24,7 +24,7 @@ pub fn toggle(scenario: &Scenario) -> Choice {
     };
     Choice::new(
         label,
-        [Edit::set(key::KEYVIEW, if is_on == scenario.is_about_keys() { "auto" } else { value })],
+        [Edit::written(key::KEYVIEW, if is_on == scenario.is_about_keys() { "auto" } else { value })],
     )
 }
 
@@ -34,7 +34,7 @@ pub(crate) fn bar(scenario: &Scenario) -> Vec<BarItem> {
     let schemes =
         [("a ring", "ring"), ("hash mod N", "mod"), ("fixed partitions", "slots"), ("key ranges", "range")];
     let replay = |(label, value): (&str, &str)| {
-        let keep = Edit::set(key::KEYVIEW, "on");
+        let keep = Edit::written(key::KEYVIEW, "on");
         Choice::new(label, [Edit::Replay(key::SCHEME, value.into()), keep])
     };
     let chosen = match now.scheme() {
@@ -90,7 +90,7 @@ pub fn target(keys: &super::Picture, part: Part) -> Option<Target> {
         let keys = keys
             .map(|key| Text::new(key).map(|it| it.escaped()).map_err(|error| format!("This key {error}.")));
         let value = keys.collect::<Result<Vec<_>, _>>()?.join("_");
-        Ok(Edit::set(key::NAMED, if value.is_empty() { "none" } else { &value }))
+        Ok(Edit::written(key::NAMED, if value.is_empty() { "none" } else { &value }))
     };
     let field = Field {
         label: "Keys, with commas between them",

@@ -242,7 +242,7 @@ pub(super) fn headline(run: &Run, comparison: &Comparison) -> Headline {
     match rival {
         // The reason is about the first setup, so it comes before the second.
         Some(rival) => Headline::new(total, reason).stressing(rival),
-        None if run.scenario().named_keys.is_empty() => Headline::new(total, example).then(reason),
+        None if run.scenario().view().named_keys.is_empty() => Headline::new(total, example).then(reason),
         None => Headline::new(moved(run, comparison), total).then(reason),
     }
 }
@@ -329,7 +329,7 @@ fn capitals(run: &Run, comparison: &Comparison) -> Option<String> {
 fn about_copies(run: &Run, comparison: &Comparison) -> String {
     let own = &comparison.bands[0];
     match own.places.first().map_or(1, |place| place.now.len()) {
-        2.. if !run.scenario().named_keys.is_empty() => {
+        2.. if !run.scenario().view().named_keys.is_empty() => {
             let keys = comparison.keys.iter().zip(&own.places).take(3);
             let stored: Vec<String> =
                 keys.map(|(key, place)| format!("{key} is on {}", names(run, &place.now))).collect();

@@ -21,7 +21,7 @@ pub fn terms(scenario: &Scenario, quorum: Quorum) -> [Term; 3] {
         let steps = [value - 1, value + 1].map(|next| (1..=most).contains(&next).then(|| edits(next)));
         Term { letter, meaning, value, steps }
     };
-    let set = |name, size: u32| vec![Edit::set(&key::of(name, 1), size)];
+    let set = |name, size: u32| vec![Edit::written(&key::of(name, 1), size)];
     [
         term("W", "written", quorum.w(), quorum.n(), &|size| set(key::W, size)),
         term("R", "read", quorum.r(), quorum.n(), &|size| set(key::R, size)),
@@ -32,12 +32,12 @@ pub fn terms(scenario: &Scenario, quorum: Quorum) -> [Term; 3] {
 /// Sets N. Adds nodes if there are too few, and lowers W and R if they are too high.
 pub(super) fn with_copies(scenario: &Scenario, count: u32) -> Vec<Edit> {
     let rules = &scenario.modes()[0].quorum;
-    let nodes = (count as usize > scenario.now().nodes().len()).then(|| Edit::set(key::NODES, count));
+    let nodes = (count as usize > scenario.now().nodes().len()).then(|| Edit::written(key::NODES, count));
     let quorums = [
-        Edit::set(&key::of(key::W, 1), rules.w.min(count)),
-        Edit::set(&key::of(key::R, 1), rules.r.min(count)),
+        Edit::written(&key::of(key::W, 1), rules.w.min(count)),
+        Edit::written(&key::of(key::R, 1), rules.r.min(count)),
     ];
-    nodes.into_iter().chain([Edit::set(key::RF, count)]).chain(quorums).collect()
+    nodes.into_iter().chain([Edit::written(key::RF, count)]).chain(quorums).collect()
 }
 
 #[cfg(test)]

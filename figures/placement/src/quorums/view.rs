@@ -91,7 +91,7 @@ pub fn check_counts(scenario: &Scenario) -> Result<(), Obstacle> {
     let traits = scenario.experiment().traits();
     if traits.is_simulated() && traits.has_leader {
         let mut fix = majorities(scenario);
-        fix.edits.insert(0, Edit::set(key::REPL, "leaderless"));
+        fix.edits.insert(0, Edit::written(key::REPL, "leaderless"));
         return Err(Obstacle {
             reason: "This view needs a cluster without a leader.".into(),
             fix: Some(fix),
@@ -102,7 +102,7 @@ pub fn check_counts(scenario: &Scenario) -> Result<(), Obstacle> {
     };
     let level = mode.levels().into_iter().flatten().next().map_or("QUORUM", Level::label);
     let mut fix = majorities(scenario);
-    fix.edits.extend(["wl1", "rl1"].map(|key| Edit::set(key, "none")));
+    fix.edits.extend(["wl1", "rl1"].map(|key| Edit::written(key, "none")));
     let reason = format!("This view needs numbers of copies for W and R, not a level such as {level}.");
     Err(Obstacle { reason, fix: Some(fix) })
 }
@@ -115,10 +115,10 @@ fn majorities(scenario: &Scenario) -> Choice {
         _ => (now.nodes().len() as u32).clamp(1, 3),
     };
     let majority = n / 2 + 1;
-    let replicas = (n != now.replicas()).then(|| Edit::set(key::RF, n));
+    let replicas = (n != now.replicas()).then(|| Edit::written(key::RF, n));
     let edits = replicas
         .into_iter()
-        .chain([Edit::set(&key::of(key::W, 1), majority), Edit::set(&key::of(key::R, 1), majority)]);
+        .chain([Edit::written(&key::of(key::W, 1), majority), Edit::written(&key::of(key::R, 1), majority)]);
     Choice::new(format!("Use N={n}, W={majority}, R={majority}"), edits.collect::<Vec<_>>())
 }
 
@@ -185,7 +185,7 @@ fn failures(scenario: &Scenario) -> Vec<BarItem> {
         let ids: Vec<String> = now.nodes().iter().take(count).map(|node| node.id.to_string()).collect();
         Choice::new(
             label(count),
-            [Edit::set(key::DOWN, if count == 0 { "none".into() } else { ids.join("-") })],
+            [Edit::written(key::DOWN, if count == 0 { "none".into() } else { ids.join("-") })],
         )
     };
     let choices = (0..=now.nodes().len().min(now.replicas() as usize).min(MOST_DOWN)).map(choice).collect();
@@ -197,7 +197,7 @@ pub(crate) fn sentence(scenario: &Scenario) -> Vec<BarItem> {
     let (now, rules) = (scenario.now(), &scenario.modes()[0].quorum);
     let quorum = |label, key, size| {
         BarItem::numbers((label, ["", ""]), size, 1..=now.replicas().min(15), |size| {
-            vec![Edit::set(key, size)]
+            vec![Edit::written(key, size)]
         })
     };
     vec![

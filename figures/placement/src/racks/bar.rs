@@ -152,7 +152,7 @@ fn another_dc(cluster: &Cluster) -> Vec<Edit> {
             }
         },
     );
-    let nodes = Edit::set(key::NODES, listed(cluster.nodes().iter().copied().chain(twins)));
+    let nodes = Edit::written(key::NODES, listed(cluster.nodes().iter().copied().chain(twins)));
     let copies = matches!(cluster.copies(), Replicas::PerDc(_))
         .then(|| Edit::ReplicasIn(DcId(dc.0 + 1), cluster.copies().in_dc(dc)));
     [nodes].into_iter().chain(copies).collect()
@@ -174,18 +174,20 @@ impl System {
         if nodes < fewest {
             edits.extend(set_nodes(cluster, fewest));
         }
-        edits.push(Edit::set(key::RF, self.copies.min(nodes.max(fewest))));
-        edits.extend(self.settings.iter().map(|(key, value)| Edit::set(key, value)));
+        edits.push(Edit::written(key::RF, self.copies.min(nodes.max(fewest))));
+        edits.extend(self.settings.iter().map(|(key, value)| Edit::written(key, value)));
         edits
     }
 }
 
 /// Spreads `count` nodes over the racks round-robin, even if they were placed by hand before.
 fn set_nodes(cluster: &Cluster, count: u32) -> Vec<Edit> {
-    let mut edits = vec![Edit::set(key::NODES, count)];
+    let mut edits = vec![Edit::written(key::NODES, count)];
     if cluster.rack_layout().is_none() {
-        edits
-            .extend([Edit::set(key::RACKS, racks_per_dc(cluster)), Edit::set(key::DCS, cluster.dcs().len())]);
+        edits.extend([
+            Edit::written(key::RACKS, racks_per_dc(cluster)),
+            Edit::written(key::DCS, cluster.dcs().len()),
+        ]);
         edits.extend(same_copies(cluster));
     }
     edits
@@ -216,10 +218,10 @@ pub(crate) fn node_count(cluster: &Cluster, least: u32, noun: [&str; 2]) -> BarI
 fn spread(cluster: &Cluster, racks: u32, dcs: u32) -> Vec<Edit> {
     let nodes = (cluster.nodes().len() as u32).max(racks * dcs);
     let mut edits = vec![
-        Edit::set(key::NODES, nodes),
-        Edit::set(key::AREAS, 1),
-        Edit::set(key::RACKS, racks),
-        Edit::set(key::DCS, dcs),
+        Edit::written(key::NODES, nodes),
+        Edit::written(key::AREAS, 1),
+        Edit::written(key::RACKS, racks),
+        Edit::written(key::DCS, dcs),
     ];
     if dcs as usize == cluster.dcs().len() {
         edits.retain(|edit| {
@@ -236,7 +238,7 @@ fn spread(cluster: &Cluster, racks: u32, dcs: u32) -> Vec<Edit> {
     let counts_per_dc =
         cluster.placement().counts_per_dc() || edits.contains(&Edit::Place(PlacementKind::Nts));
     if counts_per_dc && dcs as usize != cluster.dcs().len() && cluster.assigned().is_empty() {
-        edits.push(Edit::set(key::RF, cluster.copies().in_dc(cluster.dcs()[0]).clamp(1, nodes / dcs)));
+        edits.push(Edit::written(key::RF, cluster.copies().in_dc(cluster.dcs()[0]).clamp(1, nodes / dcs)));
     }
     edits
 }
@@ -257,7 +259,7 @@ fn racks(cluster: &Cluster) -> BarItem {
 fn copies(cluster: &Cluster) -> BarItem {
     const MAX: u32 = 7;
     let (nodes, dcs) = (cluster.nodes().len() as u32, cluster.dcs());
-    let edits = |copies: u32| vec![Edit::set(key::RF, copies)];
+    let edits = |copies: u32| vec![Edit::written(key::RF, copies)];
     if cluster.placement() == PlacementKind::Redis {
         let counts = (0..MAX).filter(|replicas| nodes / (replicas + 1) >= REDIS_MASTERS);
         let noun = ["replica per master", "replicas per master"];
@@ -353,7 +355,7 @@ mod tests {
     #[test]
     fn every_choice_works_and_is_chosen_afterwards() {
         for preset in bulk::sample(preset::all().filter(|preset| preset.id != "thousand"), 5) {
-            let scenario = preset.scenario().with_edit(&Edit::set("show", "racks")).unwrap();
+            let scenario = preset.scenario().with_edit(&Edit::written("show", "racks")).unwrap();
             for (at, item) in bar(&Run::with(Engines::NONE, scenario.clone())).into_iter().enumerate() {
                 let BarItem::List { label, choices, chosen } = item else { continue };
                 for (choice, Choice { label: value, edits }) in choices.iter().enumerate() {

@@ -177,7 +177,7 @@ fn of_node(racks: &Racks, columns: &Columns, id: NodeId, mut target: Target) -> 
     let (nodes, sites) = (cluster.nodes().to_vec(), cluster.sites());
     let moving = move |site: Site| {
         let moved = nodes.iter().map(|node| if node.id == id { Node { id, site } } else { *node });
-        (!nodes.contains(&Node { id, site })).then(|| Move::of(Edit::set(key::NODES, listed(moved))))
+        (!nodes.contains(&Node { id, site })).then(|| Move::of(Edit::written(key::NODES, listed(moved))))
     };
     let places = columns.racks().map(|(rack, left, width)| (sites[rack as usize], left..left + width));
     let grip = Slider { places: places.collect(), start, ghost: cluster.name(id), moving: Rc::new(moving) };
@@ -232,12 +232,12 @@ fn of_copy(
         let line = |(at, replicas): (usize, &Vec<NodeId>)| {
             replicas.iter().fold(format!("p{}", at + 1), |line, node| format!("{line}.{node}"))
         };
-        let mut edits = vec![Edit::set(
+        let mut edits = vec![Edit::written(
             ["assign", "assign2"][which],
             table.iter().enumerate().map(line).collect::<Vec<_>>().join("_"),
         )];
         edits.extend(
-            other.as_ref().filter(|_| which == 0).map(|own| Edit::set(&key::of(key::ASSIGN, 2), own)),
+            other.as_ref().filter(|_| which == 0).map(|own| Edit::written(&key::of(key::ASSIGN, 2), own)),
         );
         Some(Move::Edit(edits, Some(copy_part(which, row as u32, to))))
     };

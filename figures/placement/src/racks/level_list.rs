@@ -76,10 +76,10 @@ pub(super) fn list(run: &Run) -> Option<BarItem> {
             edits,
         )
     };
-    let plain = |level: Level| choice(level, client, vec![Edit::set(key::LEVEL, level.id())]);
+    let plain = |level: Level| choice(level, client, vec![Edit::written(key::LEVEL, level.id())]);
     let mut choices = vec![plain(Level::One)];
     if is_kafka(cluster) {
-        let edits = |count: u32| vec![Edit::set(key::LEVEL, "acks-all"), Edit::set(key::ISR, count)];
+        let edits = |count: u32| vec![Edit::written(key::LEVEL, "acks-all"), Edit::written(key::ISR, count)];
         choices.extend(
             [1, 2].map(|min_insync| choice(Level::AcksAll { min_insync }, client, edits(min_insync))),
         );
@@ -87,7 +87,11 @@ pub(super) fn list(run: &Run) -> Option<BarItem> {
         choices.extend([Level::Quorum, Level::All].map(plain));
         if dcs.len() > 1 && cluster.placement().counts_per_dc() {
             let local = |(at, dc): (u32, &DcId)| {
-                choice(Level::LocalQuorum(at), *dc, vec![Edit::set(key::LEVEL, format!("local-quorum.{dc}"))])
+                choice(
+                    Level::LocalQuorum(at),
+                    *dc,
+                    vec![Edit::written(key::LEVEL, format!("local-quorum.{dc}"))],
+                )
             };
             choices.extend((0..).zip(&dcs).map(local).chain([plain(Level::EachQuorum)]));
         }

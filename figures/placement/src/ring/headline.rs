@@ -473,8 +473,8 @@ mod tests {
             "B is down. The others now own its 27.8% of the data."
         );
         assert_eq!(text(&Edit::RemoveNode(NodeId(1))), "A left. The others now own its 41.7% of the data.");
-        assert_eq!(text(&Edit::set("rf", 2)), "Each key now has 2 copies.");
-        assert!(text(&Edit::set("vnodes", 8)).starts_with("From 4 tokens per node to 8, "));
+        assert_eq!(text(&Edit::written("rf", 2)), "Each key now has 2 copies.");
+        assert!(text(&Edit::written("vnodes", 8)).starts_with("From 4 tokens per node to 8, "));
         let ring = run("v=2&s=twelve");
         let weighed = headline(&ring.next(ring.scenario().with_edit(&Edit::Weigh(NodeId(2), 200)).unwrap()));
         assert!(weighed.starts_with("Node-B now has twice the capacity, and "), "{weighed}");

@@ -118,7 +118,7 @@ pub(super) fn keys(run: &Run, layout: &Layout, space: &mut Space) -> [Element; 2
     for spot in &layout.spots {
         let key = match spot.mark {
             Mark::Followed => run.scenario().pick().as_str(),
-            Mark::Named(at) => run.scenario().named_keys[at].as_str(),
+            Mark::Named(at) => run.scenario().view().named_keys[at].as_str(),
             Mark::Token(..) | Mark::Down(_) => continue,
         };
         let is_aside = spot.mark == Mark::Followed && !is_main;

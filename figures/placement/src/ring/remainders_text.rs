@@ -130,9 +130,9 @@ mod tests {
         let crashed = run.next(run.scenario().with_edit(&Edit::Power(Unit::Node(NodeId(2)), false)).unwrap());
         assert_eq!(headline(&crashed), "B is down, and 75% of the data moved.");
         assert_eq!(second(&crashed, None), "Only the 25% on B had to move.");
-        let ring = run.next(run.scenario().with_edit(&Edit::set("scheme", "ring")).unwrap());
+        let ring = run.next(run.scenario().with_edit(&Edit::written("scheme", "ring")).unwrap());
         assert_eq!(headline(&ring), "Now a hash ring says where a key is stored.");
-        let back = ring.next(ring.scenario().with_edit(&Edit::set("scheme", "mod")).unwrap());
+        let back = ring.next(ring.scenario().with_edit(&Edit::written("scheme", "mod")).unwrap());
         assert_eq!(headline(&back), "Now the remainder of hash ÷ nodes says where a key is stored.");
     }
 

@@ -13,7 +13,7 @@ pub fn has_own_key(run: &Run) -> bool {
     let scenario = run.scenario();
     !run.followed().walk.is_empty()
         && scenario.other().is_none()
-        && scenario.named_keys.is_empty()
+        && scenario.view().named_keys.is_empty()
         && scenario.pick() != scenario.example().pick()
 }
 

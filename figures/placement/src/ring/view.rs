@@ -114,14 +114,14 @@ fn bar(scenario: &Scenario) -> Vec<BarItem> {
         let counts = [1, 2, 3, 4, 8, 16, 32, 64, 128, 256, 1_024];
         items.extend([
             BarItem::numbers(("Tokens per node", ["token", "tokens"]), now.vnodes(), counts, |count| {
-                vec![Edit::set(key::VNODES, count)]
+                vec![Edit::written(key::VNODES, count)]
             }),
             words(" each, "),
         ]);
     }
     let copies = 1..=(now.nodes().len() as u32).min(7);
     items.push(BarItem::numbers(("Copies", ["copy", "copies"]), now.replicas(), copies, |count| {
-        vec![Edit::set(key::RF, count)]
+        vec![Edit::written(key::RF, count)]
     }));
     items.push(BarItem::Compare(Comparing::Start(crate::keys::toggle(scenario).edits)));
     items.push(BarItem::Primary(Choice::new(format!("+ Add {}", short(&next_name(now))), [Edit::AddNode])));
@@ -217,7 +217,7 @@ fn balance(run: &Run) -> Option<Choice> {
         now.token_rule() == TokenRule::Hashed && !now.has_given_tokens() && run.modulo().is_none();
     let is_offered = scenario.focus() == Some(Focus::Balance) && now.hash() == HashFn::Murmur3Cassandra;
     (is_offered && is_random)
-        .then(|| Choice::new("Balance the tokens, like Cassandra 4", [Edit::set(key::ALLOC, "balanced")]))
+        .then(|| Choice::new("Balance the tokens, like Cassandra 4", [Edit::written(key::ALLOC, "balanced")]))
 }
 
 /// Replays the change with a different token count: one per node if nodes now have many, and many if they have few.

@@ -93,7 +93,7 @@ fn check(run: &Run) -> Result<(), Obstacle> {
     StalenessQuestion::new(run.scenario()).map(drop).map_err(|why| {
         let start = StalenessQuestion::START;
         let label = text::label_in(run.scenario().vocabulary(), start);
-        let fix = Choice::new(format!("Use {label}"), [Edit::set(key::WARS, start.id())]);
+        let fix = Choice::new(format!("Use {label}"), [Edit::written(key::WARS, start.id())]);
         Obstacle { reason: cannot(&why), fix: Some(fix) }
     })
 }

@@ -74,7 +74,7 @@ impl<'a> Facts<'a> {
         let requests = read_requests(scene);
         let chosen_key = scenario.has_chosen_key().then(|| scenario.pick().as_str());
 
-        let mut keys: BTreeSet<&str> = scenario.named_keys.iter().map(Text::as_str).collect();
+        let mut keys: BTreeSet<&str> = scenario.view().named_keys.iter().map(Text::as_str).collect();
         keys.extend(chosen_key);
         keys.extend(requests.iter().map(|request| request.key));
         if keys.is_empty() {

@@ -123,7 +123,7 @@ impl Stage {
     }
 
     pub fn shows_times(&self) -> bool {
-        self.story.scenario.shows_times
+        self.story.scenario.view().shows_times
     }
 
     /// The rows of the story. There is at least one.

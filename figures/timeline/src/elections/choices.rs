@@ -16,7 +16,7 @@ use quorate_model::{
 };
 
 fn set(label: &str, key: &str, value: &str) -> Choice {
-    Choice::new(label, [Edit::set(key, value)])
+    Choice::new(label, [Edit::written(key, value)])
 }
 
 /// A choice that adds a line to the script. `verb` is in address syntax. The run gets longer if the effects need more time.
@@ -30,7 +30,7 @@ fn event(story: &Story, label: String, at_ns: u64, verb: &str) -> Option<Choice>
     let needed_ns =
         at_ns + if is_request { rules.timeout_ns[0] } else { rules.loyalty_ns() + rules.timeout_ns[1] };
     let until = (needed_ns > experiment.until_ns())
-        .then(|| Edit::set(key::UNTIL, format!("{}ns", needed_ns.min(limit::SIM_NS))));
+        .then(|| Edit::written(key::UNTIL, format!("{}ns", needed_ns.min(limit::SIM_NS))));
     Some(Choice::new(label, until.into_iter().chain([Edit::AddLine(line)]).collect::<Vec<_>>()))
 }
 
@@ -39,8 +39,8 @@ fn shuffle(story: &Story) -> Choice {
     let (scenario, rules) = (&story.scenario, story.rules());
     let needed_ns = (story.last_fault_ns() + rules.loyalty_ns() + 3 * rules.timeout_ns[1]).min(limit::SIM_NS);
     let is_short = rules.timeout_ns[0] < rules.timeout_ns[1] && needed_ns > scenario.experiment().until_ns();
-    let until = is_short.then(|| Edit::set(key::UNTIL, format!("{needed_ns}ns")));
-    let seed = Edit::set(key::SEED, scenario.now().seed().wrapping_add(1));
+    let until = is_short.then(|| Edit::written(key::UNTIL, format!("{needed_ns}ns")));
+    let seed = Edit::written(key::SEED, scenario.now().seed().wrapping_add(1));
     Choice::new("Shuffle the timeouts", until.into_iter().chain([seed]).collect::<Vec<_>>())
 }
 
@@ -58,7 +58,7 @@ fn crash_leader(story: &Story, at_ns: u64) -> Option<Choice> {
 pub(super) fn bar(story: &Story) -> Vec<BarItem> {
     let (words, setting) = (BarItem::words, |key: &str| BarItem::Setting(key.into()));
     let has_reads = story.trace().operations.iter().any(|op| !op.kind.is_write());
-    let rival = |value| vec![Edit::set(key::RIVAL, value)];
+    let rival = |value| vec![Edit::written(key::RIVAL, value)];
     let compare = BarItem::Compare(if story.has_rival() {
         Comparing::Stop(rival("off"))
     } else {
@@ -121,13 +121,13 @@ pub fn systems(scenario: &Scenario) -> BarItem {
             .map(|line| ScriptLine { at_ns: stretched(line.at_ns), ..line.clone() }.line())
             .collect();
         let times = [("until", experiment.until_ns()), ("timeout", experiment.timeout_ns())];
-        let times = times.map(|(key, ns)| Edit::set(key, format!("{}ns", stretched(ns))));
-        let script = (!lines.is_empty()).then(|| Edit::set(key::DO, lines.join("_")));
+        let times = times.map(|(key, ns)| Edit::written(key, format!("{}ns", stretched(ns))));
+        let script = (!lines.is_empty()).then(|| Edit::written(key::DO, lines.join("_")));
         let edits = Edit::of_raft(system)
             .into_iter()
             .chain(times)
             .chain(script)
-            .chain([Edit::set(key::THEN, "auto"), Edit::set(key::AT, "end")]);
+            .chain([Edit::written(key::THEN, "auto"), Edit::written(key::AT, "end")]);
         Some(Choice::new(format!("Settings of {}", system.name), edits.collect::<Vec<_>>()))
     };
     let mut choices: Vec<Choice> = consensus::SETTINGS.iter().filter_map(choice).collect();

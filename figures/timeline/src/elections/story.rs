@@ -91,7 +91,7 @@ impl Story {
     }
 
     pub(super) fn has_rival(&self) -> bool {
-        self.scenario.raft().has_rival
+        self.scenario.view().has_rival
     }
 
     /// The same script with semi-synchronous replication, starting with Raft's first leader. The monitor's timeout equals the
@@ -100,17 +100,17 @@ impl Story {
         let first = self.winners().next().map_or(0, |winner| winner.server);
         let heartbeat_ns = self.scenario.raft_heartbeat_ns();
         let edits = [
-            Edit::set(key::REPL, "leader"),
-            Edit::set(key::ACK, "semi.1"),
-            Edit::set(key::FIRST, self.node(first)),
-            Edit::set(key::BEAT, format!("{heartbeat_ns}ns")),
-            Edit::set(key::ANSWER, format!("{heartbeat_ns}ns")),
+            Edit::written(key::REPL, "leader"),
+            Edit::written(key::ACK, "semi.1"),
+            Edit::written(key::FIRST, self.node(first)),
+            Edit::written(key::BEAT, format!("{heartbeat_ns}ns")),
+            Edit::written(key::ANSWER, format!("{heartbeat_ns}ns")),
             // Raft's clients keep looking for a leader, so let these clients retry too.
-            Edit::set(
+            Edit::written(
                 key::RETRY,
                 format!("{}.{heartbeat_ns}ns", self.scenario.experiment().retries().max(5)),
             ),
-            Edit::set(key::DETECT, format!("timeout.{}ns", self.rules().timeout_ns[0])),
+            Edit::written(key::DETECT, format!("timeout.{}ns", self.rules().timeout_ns[0])),
         ];
         self.scenario.with_edits(&edits)
     }
@@ -138,7 +138,7 @@ impl Story {
 
     /// The earlier instant at which the logs are shown, and a title for it. By default, it is just before the first repair.
     pub(super) fn earlier(&self) -> Option<(u64, &'static str)> {
-        if let Some(at_ns) = self.scenario.raft().earlier_ns {
+        if let Some(at_ns) = self.scenario.view().earlier_logs_ns {
             return Some((at_ns.min(self.end_ns()), "Earlier logs"));
         }
         let heal = self.trace().splits.iter().map(|split| split.to_ns).find(|to_ns| *to_ns <= self.end_ns());

@@ -29,7 +29,7 @@ pub(super) fn choose_rule(scenario: &Scenario, rule: Conflict) -> Vec<Edit> {
         ("strict", "off"),
     ];
     let resets = ours.into_iter().filter(|_| scenario.modes()[0].system.is_some());
-    resets.chain([("conflict", rule.id())]).map(|(key, value)| Edit::set(key, value)).collect()
+    resets.chain([("conflict", rule.id())]).map(|(key, value)| Edit::written(key, value)).collect()
 }
 
 /// "2 sites, several leaders that sync every 20 ms, last write wins".
@@ -99,7 +99,7 @@ fn keys(run: &RuleRun) -> Option<BarItem> {
     let chosen = keys.iter().position(|key| Some(*key) == run.key).filter(|_| keys.len() > 1)?;
     let choice = |key| {
         let key = Text::new(run.trace().texts.get(key)).ok()?;
-        Some(Choice::new(format!("key {key}"), [Edit::set(key::PICK, key.escaped())]))
+        Some(Choice::new(format!("key {key}"), [Edit::written(key::PICK, key.escaped())]))
     };
     Some(BarItem::List {
         label: "Key".into(),
@@ -110,7 +110,7 @@ fn keys(run: &RuleRun) -> Option<BarItem> {
 
 pub(super) fn suggestions(comparison: &Comparison) -> Vec<Choice> {
     let run = &comparison.chosen;
-    let set = |label: &str, key, value| Some(Choice::new(label, [Edit::set(key, value)]));
+    let set = |label: &str, key, value| Some(Choice::new(label, [Edit::written(key, value)]));
     let card = |at: usize| {
         let (other, edits) = comparison.cards().get(at)?;
         (!edits.is_empty()).then(|| Choice::new(describe(other.rule()).title, edits.clone()))
@@ -146,13 +146,15 @@ fn ends_split(run: &RuleRun) -> bool {
 }
 
 fn longer(run: &RuleRun) -> Edit {
-    Edit::set(key::UNTIL, format!("{}ns", (2 * run.scenario.experiment().until_ns()).min(limit::SIM_NS)))
+    Edit::written(key::UNTIL, format!("{}ns", (2 * run.scenario.experiment().until_ns()).min(limit::SIM_NS)))
 }
 
 /// A choice that repairs the network at the end of the run, and goes on.
 fn repair(run: &RuleRun) -> Choice {
     let mut repair = adding("Repair the link", run.trace().end_ns, Verb::Heal(None));
-    repair.edits.push(Edit::set(key::UNTIL, format!("{}ns", (3 * run.trace().end_ns).min(limit::SIM_NS))));
+    repair
+        .edits
+        .push(Edit::written(key::UNTIL, format!("{}ns", (3 * run.trace().end_ns).min(limit::SIM_NS))));
     repair
 }
 
@@ -165,7 +167,7 @@ fn add_dc(scenario: &Scenario) -> Option<Choice> {
     let number = nodes.iter().map(|node| node.site.dc.0.max(node.site.rack.0)).max()? + 1;
     let old = nodes.iter().map(|node| format!("{}.{}.{}", node.site.dc, node.site.rack, node.id));
     let new = (scenario.now().next_id().0..).take(size).map(|id| format!("d{number}.r{number}.n{id}"));
-    let mut edits = vec![Edit::set(key::NODES, old.chain(new).collect::<Vec<_>>().join("_"))];
+    let mut edits = vec![Edit::written(key::NODES, old.chain(new).collect::<Vec<_>>().join("_"))];
     let is_free =
         |city: &&str| scenario.now().dcs().iter().all(|dc| scenario.now().name_of(Unit::Dc(*dc)) != *city);
     let city = CITIES.into_iter().find(is_free);

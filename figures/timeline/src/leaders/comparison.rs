@@ -96,7 +96,7 @@ impl Comparison {
             if matches!(run.ending(), Ending::Unsettled | Ending::Unanswered(_))
                 && chosen.merges().is_settled()
             {
-                let longer = Edit::set(key::UNTIL, format!("{}ns", 2 * scenario.experiment().until_ns()));
+                let longer = Edit::written(key::UNTIL, format!("{}ns", 2 * scenario.experiment().until_ns()));
                 if let Ok(scenario) = run.scenario.with_edit(&longer) {
                     run = RuleRun::new(&scenario)?;
                     edits.push(longer);

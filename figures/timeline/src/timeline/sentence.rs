@@ -47,7 +47,7 @@ pub(super) fn sentence(scenario: &Scenario) -> Vec<BarItem> {
             (&capital(noun[1]), noun),
             count as u32,
             1..=(now.nodes().len() as u32).min(5),
-            |count| vec![Edit::set(key, count)],
+            |count| vec![Edit::written(key, count)],
         )
     };
     match (now.dcs().len(), now.sites().len()) {
@@ -102,7 +102,7 @@ pub fn of_system(scenario: &Scenario) -> Option<Vec<BarItem>> {
             let edit = |(number, chosen): (u32, &&SystemConfig)| {
                 let mut next = (*chosen).clone();
                 next.set(setting.key, &value).ok()?;
-                Some(Edit::set(&key::of(key::SET, number), &next.address()[1]))
+                Some(Edit::written(&key::of(key::SET, number), &next.address()[1]))
             };
             Some(Choice::new(shown(&value), (1..).zip(&all).map(edit).collect::<Option<Vec<_>>>()?))
         };
@@ -172,7 +172,7 @@ fn rule(
     BarItem::list(
         label,
         &now,
-        choices.iter().map(|(value, words)| Choice::new(*words, [Edit::set(key, value)])).collect(),
+        choices.iter().map(|(value, words)| Choice::new(*words, [Edit::written(key, value)])).collect(),
     )
 }
 
@@ -183,8 +183,9 @@ fn quorum(scenario: &Scenario, label: &str, letter: char) -> BarItem {
     let each = distinct(each.map(|(level, count)| {
         if level == "none" { count } else { level.to_ascii_uppercase().replace('-', "_") }
     }));
-    let choice =
-        |count: u32| Choice::new(count.to_string(), [Edit::set(&level, "none"), Edit::set(&key, count)]);
+    let choice = |count: u32| {
+        Choice::new(count.to_string(), [Edit::written(&level, "none"), Edit::written(&key, count)])
+    };
     let shown = if each.concat().len() > 12 && each.len() > 1 {
         format!("{} levels", each.len())
     } else {
@@ -242,7 +243,7 @@ pub fn with_nodes(scenario: &Scenario, count: u32) -> Vec<Edit> {
 
 /// The edits that change the number of copies, on these nodes. W and R shrink if they must.
 fn with_copies(scenario: &Scenario, nodes: &[NodeId], count: u32) -> Vec<Edit> {
-    let mut edits = vec![Edit::set(key::RF, count)];
+    let mut edits = vec![Edit::written(key::RF, count)];
     let table = (1..).zip(scenario.now().assigned()).map(|(number, replicas): (u32, _)| {
         let (kept, others) = (
             replicas.iter().filter(|id| nodes.contains(id)),
@@ -251,11 +252,11 @@ fn with_copies(scenario: &Scenario, nodes: &[NodeId], count: u32) -> Vec<Edit> {
         kept.chain(others).take(count as usize).fold(format!("p{number}"), |row, id| format!("{row}.{id}"))
     });
     let table: Vec<String> = table.collect();
-    edits.extend((!table.is_empty()).then(|| Edit::set(key::ASSIGN, table.join("_"))));
+    edits.extend((!table.is_empty()).then(|| Edit::written(key::ASSIGN, table.join("_"))));
     for (number, mode) in (1..).zip(scenario.modes()) {
         let too_large =
             [("w", mode.quorum.w), ("r", mode.quorum.r)].into_iter().filter(|(_, size)| *size > count);
-        edits.extend(too_large.map(|(key, _)| Edit::set(&format!("{key}{number}"), count)));
+        edits.extend(too_large.map(|(key, _)| Edit::written(&format!("{key}{number}"), count)));
     }
     edits
 }

@@ -24,7 +24,7 @@ fn holds(story: &Story, quote: &Quote) -> bool {
         Quote::Own { key, value, .. } => {
             let Some(chosen) = &scenario.modes()[0].system else { return false };
             // Choosing its settings again takes back the reader's own rules.
-            let Ok(plain) = scenario.with_edit(&Edit::set("set", scenario.setting("set"))) else {
+            let Ok(plain) = scenario.with_edit(&Edit::written("set", scenario.setting("set"))) else {
                 return false;
             };
             let effects = chosen.settings().filter(|it| it.key == *key).flat_map(|it| chosen.effects(it));

@@ -144,13 +144,13 @@ impl Asking {
     fn scenario(&self) -> Scenario {
         let question = &self.survey.question;
         let mut edits =
-            vec![Edit::set(key::SYMPTOM, self.survey.chosen().map_or("all", |row| row.symptom.id()))];
+            vec![Edit::written(key::SYMPTOM, self.survey.chosen().map_or("all", |row| row.symptom.id()))];
         edits.extend(
             question
                 .ignored
                 .iter()
                 .any(|ignored| ignored.line.is_some())
-                .then(|| Edit::set(key::LOOSE, "on")),
+                .then(|| Edit::written(key::LOOSE, "on")),
         );
         question.scenario.with_edits(&edits).unwrap_or_else(|_| question.scenario.clone())
     }
@@ -219,14 +219,15 @@ impl Asking {
     /// The warnings about a paste stay, until the reader chooses another system.
     fn show(&mut self, setups: &[Setup], is_new_system: bool) -> Result<(), String> {
         let old = &self.survey.question;
-        let nevers = old.scenario.nevers.iter().map(|never| never_line(*never));
+        let nevers = old.scenario.questions().nevers.iter().map(|never| never_line(*never));
         let open = self.survey.chosen().map(|row| format!("symptom: {}", row.symptom.id()));
         let lines: Vec<String> = [text_of(setups)].into_iter().chain(nevers).chain(open).collect();
         let mut question = Question::read(&lines.join("\n")).map_err(first_error)?;
         // The page lists a system's settings whether or not they matter right now.
         question.ignored.retain(|ignored| ignored.line.is_none());
         if !is_new_system {
-            let is_of_paste = |line: &Option<String>| line.is_some() || old.scenario.is_read_loosely;
+            let is_of_paste =
+                |line: &Option<String>| line.is_some() || old.scenario.questions().is_read_loosely;
             question.ignored.extend(old.ignored.iter().filter(|ignored| is_of_paste(&ignored.line)).cloned());
         }
         *self = Asking { panel: self.panel, origin: self.origin.take(), ..Asking::of(question) };

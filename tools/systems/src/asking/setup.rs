@@ -58,7 +58,7 @@ impl Setup {
     }
 
     pub(super) fn with(&self, key: &str, value: &str) -> Result<Setup, String> {
-        let scenario = self.scenario.with_edit(&Edit::set(key, value))?.without_earlier_cluster();
+        let scenario = self.scenario.with_edit(&Edit::written(key, value))?.without_earlier_cluster();
         Ok(Setup { scenario, ..self.clone() })
     }
 }

@@ -18,8 +18,10 @@ part!(load_writer in text: fn(&Scenario, &str) -> String = titled_text);
 /// The title goes into the text, because site generators disagree on how a block's attributes are written.
 fn titled_text(scenario: &Scenario, title: &str) -> String {
     let scenario = scenario.clone().with_vocabulary(Vocabulary::FULL);
-    let titled =
-        scenario.with_edit(&Edit::set(key::TITLE, Text::escape(title))).ok().filter(|_| !title.is_empty());
+    let titled = scenario
+        .with_edit(&Edit::written(key::TITLE, Text::escape(title)))
+        .ok()
+        .filter(|_| !title.is_empty());
     notation::to_text(&titled.unwrap_or(scenario))
 }
 

@@ -65,8 +65,8 @@ fn with_steps(view: &View, scenario: &Scenario, options: &Options) -> (Scenario,
     let gets_story = has_story(view.pane)
         && matches!(options.form, Form::Stage(_) | Form::Scale)
         && scenario.setting(key::PICTURE) == DiagramKind::Auto.id();
-    let story = gets_story.then(|| Edit::set(key::PICTURE, "story"));
-    let edits = [Edit::set(key::THEME, options.theme.id())].into_iter().chain(story);
+    let story = gets_story.then(|| Edit::written(key::PICTURE, "story"));
+    let edits = [Edit::written(key::THEME, options.theme.id())].into_iter().chain(story);
     let edited = edits.fold(scenario.clone(), |before, edit| before.with_edit(&edit).unwrap_or(before));
     let form = if gets_story { Form::Story } else { options.form };
     let width = options.width.max(Options::in_form(scenario, form).width);

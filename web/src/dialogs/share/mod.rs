@@ -114,7 +114,7 @@ pub(super) fn Share(ShareProps { state, views, name, on_text, on_close }: &Share
     let of_post = Options { headline: Terms::of(scenario).map(|terms| terms.goal), ..options.clone() };
     let titled = use_memo(((*results).clone(), (*title).clone()), |(results, title)| {
         let edited = scenario
-            .with_edit(&Edit::set(key::TITLE, Text::escape(title)))
+            .with_edit(&Edit::written(key::TITLE, Text::escape(title)))
             .ok()
             .filter(|_| !title.is_empty());
         let state = edited.map(|it| shown.after(&Action::Move(Shared::new(it))));
@@ -213,8 +213,8 @@ fn input(target: Option<EventTarget>) -> Option<HtmlInputElement> {
 
 /// A copy of the scenario with the theme chosen for sharing. It names the stage, which a widget only shows on request.
 fn for_posts(scenario: &Scenario, theme: Theme) -> Scenario {
-    let stage = is_on_stage(scenario).then(|| Edit::set(key::PICTURE, "stage"));
-    let edits = [Edit::set(key::THEME, theme.id())].into_iter().chain(stage);
+    let stage = is_on_stage(scenario).then(|| Edit::written(key::PICTURE, "stage"));
+    let edits = [Edit::written(key::THEME, theme.id())].into_iter().chain(stage);
     edits.fold(scenario.clone(), |scenario, edit| scenario.with_edit(&edit).unwrap_or(scenario))
 }
 

@@ -59,7 +59,7 @@ struct PlayProps {
 
 /// The action that shows a scenario during the challenge, from an instant on.
 pub(super) fn showing(challenge: &Challenge, scenario: Scenario, now: &Scenario, at: &str) -> Action {
-    let look = now.with_edits(&[Edit::set(key::AT, at), Edit::set(key::FOLLOW, "none")]);
+    let look = now.with_edits(&[Edit::written(key::AT, at), Edit::written(key::FOLLOW, "none")]);
     Action::Move(Shared::new(challenge.posed(scenario, look.as_ref().unwrap_or(now))))
 }
 

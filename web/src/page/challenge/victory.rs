@@ -107,7 +107,7 @@ fn use_replays(props: &VictoryProps) -> Html {
             let has_events = |run: &Scenario| !run.experiment().script_lines().is_empty();
             let plays = is_moving && bout.as_ref().map_or(is_own_attack, has_events);
             let picture = if plays { "stage".into() } else { challenge.start.setting(key::PICTURE) };
-            let look = now.with_edit(&Edit::set(key::PICTURE, picture));
+            let look = now.with_edit(&Edit::written(key::PICTURE, picture));
             let run = bout.unwrap_or_else(|| design.clone());
             showing(&challenge, run, look.as_ref().unwrap_or(&now), if plays { "0" } else { "end" })
         })

@@ -96,5 +96,5 @@ fn pressed(event: &MouseEvent) -> Option<(String, String)> {
 
 /// The address of the open row's story, on the stage.
 fn story_on_stage(survey: &Survey) -> Option<String> {
-    Some(survey.story()?.with_edit(&Edit::set(key::PICTURE, "stage")).ok()?.params())
+    Some(survey.story()?.with_edit(&Edit::written(key::PICTURE, "stage")).ok()?.params())
 }

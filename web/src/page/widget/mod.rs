@@ -148,7 +148,7 @@ fn OpenWidget(props: &WidgetProps) -> Html {
         <section class={classes!("quorate", "widget", challenge.is_some().then_some("challenge"))} lang="en" aria-label={name}>
             if let Some(label) = label.filter(|_| has_words) { <h2>{ label }</h2> }
             { for state.problems().first().map(unread).or_else(|| composed.mistakes.first().map(|it| refusal(Some(it.message.clone())))) }
-            <ContextProvider<Instant> context={Instant(present.scenario().experiment().moment_ns())}>{ content }</ContextProvider<Instant>>
+            <ContextProvider<Instant> context={Instant(present.scenario().moment_ns())}>{ content }</ContextProvider<Instant>>
             { for challenge }
             { for loading }
             { progress.unwrap_or_default() }

@@ -145,7 +145,7 @@ impl Mounted {
     pub fn set(&self, fields: &str) {
         let edit = |field: &str| {
             let (key, value) = field.split_once('=').unwrap_or((field, ""));
-            Edit::set(key.trim(), value.trim())
+            Edit::written(key.trim(), value.trim())
         };
         self.update(|props| {
             props.request.push(Action::Edits(fields.split('&').map(edit).collect()));

@@ -70,11 +70,11 @@ impl Composed {
 
 /// The words of the scenario's line `headline`.
 pub(super) fn authors_headline(shown: &Shown) -> Option<&str> {
-    shown.state.scenario().headline.as_ref().map(AuthorsHeadline::words)
+    shown.state.scenario().view().headline.as_ref().map(AuthorsHeadline::words)
 }
 
 fn embedded(Shown { state, results, address }: &Shown) -> Embedded {
-    let results = Results { at_ns: state.scenario().experiment().moment_ns(), ..results.clone() };
+    let results = Results { at_ns: state.scenario().moment_ns(), ..results.clone() };
     // Views without a player keep their results to themselves.
     let others = bundles::shown(state.scenario()).into_iter().filter(|view| !view.has_player);
     let results = others.fold(results, |results, view| (view.add_results)(results));

@@ -23,7 +23,7 @@ fn undo_and_redo_restore_the_same_run() {
 fn a_drag_is_one_undo_step() {
     let start = State::open("v=2&s=four-each");
     let dragged = [3, 9, 27].iter().fold(start.clone(), |state, vnodes| {
-        state.after(&Action::Drag([Edit::set("vnodes", vnodes)].into()))
+        state.after(&Action::Drag([Edit::written("vnodes", vnodes)].into()))
     });
     let dropped = dragged.after(&Action::Drop);
     assert_eq!((dropped.scenario().now().vnodes(), dropped.scenario().before().vnodes()), (27, 4));
@@ -47,7 +47,7 @@ fn seeking_runs_nothing_again_and_cannot_be_undone() {
 fn undo_leaves_the_view_and_the_theme_alone() {
     let start = State::open("v=2&s=quarter");
     let added = start.after(&Action::Edit(Edit::AddNode));
-    let racks = added.after(&Action::Show(Show::RACKS)).after(&Action::Edit(Edit::set("theme", "dark")));
+    let racks = added.after(&Action::Show(Show::RACKS)).after(&Action::Edit(Edit::written("theme", "dark")));
     let back = racks.after(&Action::Undo);
     assert_eq!(back.scenario().address(), "v=2&s=quarter&show=racks&theme=dark");
     assert!(!back.can_undo(), "views and themes are no steps");
@@ -87,7 +87,7 @@ fn reset_returns_to_the_example_in_the_same_view() {
 fn a_new_rack_comes_with_a_placement_that_uses_it() {
     let add = |address| {
         let start = State::open(address);
-        let racks = start.after(&Action::Edit(Edit::set("racks", 3)));
+        let racks = start.after(&Action::Edit(Edit::written("racks", 3)));
         assert_eq!(racks.after(&Action::Undo).scenario(), start.scenario());
         racks.scenario().now().placement()
     };
@@ -104,14 +104,14 @@ fn a_new_rack_comes_with_a_placement_that_uses_it() {
 fn after_an_edit_the_clock_goes_to_the_end() {
     let start = State::open(&format!("{CRASH}&at=10ms"));
     let heal = ScriptLine::read("20.heal").map(Edit::AddLine).expect("a line");
-    let experiment = start.after(&Action::Edit(heal)).scenario().experiment().clone();
-    assert_eq!(experiment.moment_ns(), experiment.until_ns());
+    let scenario = start.after(&Action::Edit(heal)).scenario().clone();
+    assert_eq!(scenario.moment_ns(), scenario.experiment().until_ns());
 }
 
 #[test]
 fn going_to_an_instant_is_no_undo_step() {
     let start = State::open(CRASH);
-    let there = start.after(&Action::Edits([Edit::set("at", "20ms")].into()));
+    let there = start.after(&Action::Edits([Edit::written("at", "20ms")].into()));
     assert!(there.scenario().address().contains("at=20") && !there.can_undo());
     assert!(there.run().has_same_simulations(start.run()));
 }
@@ -119,7 +119,7 @@ fn going_to_an_instant_is_no_undo_step() {
 #[test]
 fn a_rejected_edit_changes_nothing_and_says_why() {
     let start = State::open("v=2&s=four-each");
-    let refused = start.after(&Action::Edit(Edit::set("rf", 0)));
+    let refused = start.after(&Action::Edit(Edit::written("rf", 0)));
     assert_eq!(refused.scenario(), start.scenario());
     assert!(refused.refusal().is_some_and(|why| why.contains("must be between")));
     assert!(refused.after(&Action::Undo).refusal().is_none());
@@ -137,7 +137,7 @@ fn suggested_values_can_be_applied() {
 #[test]
 fn removing_nodes_says_how_many_events_no_longer_happen() {
     let state = State::open("v=2&s=blank-leader&do=5.put.x.1_30.kill.n3");
-    let with = |nodes| state.after(&Action::Edit(Edit::set("nodes", nodes)));
+    let with = |nodes| state.after(&Action::Edit(Edit::written("nodes", nodes)));
     assert_eq!(with(2).notice(), Some("One event needs a node that is gone, so it no longer happens."));
     assert_eq!(with(4).notice(), None);
 }

@@ -140,7 +140,7 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
             if let Some(chart) = chart { { draw_section(chart) } } else if let Some(told) = &told {
                 if told.has_tabs { { lane_tabs(told.lane) } }
                 <Rows told={told.clone()} {at_ns} is_secret={playing.is_introducing || props.is_presenting()} landing_ns={hint.and_then(|_| told.landing_ns(&results))} scrolls={room.height.is_some_and(|height| told.diagram.size.1 > height)} />
-                if is_editable && scenario.followed_line().is_some() { <button type="button" name="main-story" onclick={on_click(&props.dispatch, Action::Edit(Edit::set(key::FOLLOW, "none")))}>{ "Back to the main story" }</button> }
+                if is_editable && scenario.followed_line().is_some() { <button type="button" name="main-story" onclick={on_click(&props.dispatch, Action::Edit(Edit::written(key::FOLLOW, "none")))}>{ "Back to the main story" }</button> }
             } else if let Some(scene) = &scene {
                 <Diagram scene={scene.clone()} {at_ns} is_secret={playing.is_introducing} {is_invited} is_held={hint.is_some()} has_numbers={props.tab() == Some(Tab::Why)} {pointed} />
                 if sight.window.is_some() { { button("whole-run", "", "Show the whole run".into(), false, set_sight.reform(move |_| Sight { window: None, ..sight })) } }

@@ -28,7 +28,7 @@ pub(crate) const DIAGRAMS: [(DiagramKind, &str); 3] =
 
 /// An address only names a picture that isn't the usual one.
 pub(crate) fn choosing(kind: DiagramKind, usual: DiagramKind) -> Edit {
-    Edit::set(key::PICTURE, if kind == usual { "auto" } else { kind.id() })
+    Edit::written(key::PICTURE, if kind == usual { "auto" } else { kind.id() })
 }
 
 pub(crate) struct StagePart {

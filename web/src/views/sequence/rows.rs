@@ -147,7 +147,7 @@ impl Told {
             };
             match part {
                 Part::Event(_, line) if is_new(line) => {
-                    dispatch.emit(Action::Edit(Edit::set(key::FOLLOW, line + 1)));
+                    dispatch.emit(Action::Edit(Edit::written(key::FOLLOW, line + 1)));
                 }
                 Diagram::ALL_ROWS => set_sight.emit(Sight { has_all_rows: !sight.has_all_rows, ..sight }),
                 Part::Fold(number) => {
@@ -156,7 +156,7 @@ impl Told {
                         lane: Some(told.lane),
                         ..sight
                     });
-                    dispatch.emit(Action::Edit(Edit::set(key::PICTURE, "scale")));
+                    dispatch.emit(Action::Edit(Edit::written(key::PICTURE, "scale")));
                 }
                 _ => return false,
             }

@@ -3,7 +3,7 @@
 use super::Change;
 use crate::{
     load::{Status, WEB_SERVERS, cluster::Cluster, step::Simulation},
-    scenario::{Action, Keyspace, NewKeys, PlotLine, Scenario},
+    scenario::{Action, Keyspace, NewKeys, PlotLine, Setups},
     util::OrderBy,
 };
 use alloc::{format, rc::Rc, vec, vec::Vec};
@@ -28,7 +28,7 @@ struct Share {
 }
 
 pub(super) struct Flows<'a> {
-    scenario: &'a Scenario,
+    setups: &'a Setups,
     streams: Vec<Stream>,
     /// The stream of each line of the plot that is a flow.
     lines: Vec<(&'a PlotLine, usize)>,
@@ -36,9 +36,9 @@ pub(super) struct Flows<'a> {
 }
 
 impl<'a> Flows<'a> {
-    pub(super) fn new(scenario: &'a Scenario, simulation: &Simulation<'_>) -> Self {
-        let mut flows = Flows { scenario, streams: Vec::new(), lines: Vec::new(), shares: Vec::new() };
-        for line in scenario.plot() {
+    pub(super) fn new(setups: &'a Setups, simulation: &Simulation<'_>) -> Self {
+        let mut flows = Flows { setups, streams: Vec::new(), lines: Vec::new(), shares: Vec::new() };
+        for line in setups.plot() {
             let Action::Gets(flow) = &line.action else { continue };
             if flows.find(&flow.keys).is_none() {
                 let positions = flows.positions(&flow.keys, 1, simulation);
@@ -59,11 +59,11 @@ impl<'a> Flows<'a> {
 
     /// Sorted keys get their salt as a prefix, which divides all keys into equal parts.
     fn positions(&self, keys: &Keyspace, ways: u32, simulation: &Simulation<'_>) -> Vec<f64> {
-        let is_sorted = self.scenario.has_sorted_keys();
+        let is_sorted = self.setups.has_sorted_keys();
         let prefixed =
             |place: f64| (0..ways).map(|salt| (f64::from(salt) + place) / f64::from(ways)).collect();
         match keys {
-            Keyspace::New if is_sorted && self.scenario.new_keys() != Some(NewKeys::Random) => {
+            Keyspace::New if is_sorted && self.setups.new_keys() != Some(NewKeys::Random) => {
                 prefixed(1.0 - GROWING_EDGE)
             }
             Keyspace::One(key) if is_sorted || ways == 1 => {

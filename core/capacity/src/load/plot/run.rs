@@ -3,7 +3,7 @@
 use super::{NodeLoad, Stretch, TrafficRun, flows::Flows};
 use crate::{
     load::{SAMPLES, Setup, cluster::Cluster, run::FINE_STEPS, seconds, step::Simulation},
-    scenario::{Action, Backoff, Case, KeyLayout, Load, LoadOptions, Scenario, Verb, key},
+    scenario::{Action, Backoff, Case, KeyLayout, Load, LoadOptions, Scenario, Setups, Verb, key},
     util::{OrderBy, SECOND_NS},
 };
 use alloc::{rc::Rc, vec::Vec};
@@ -13,7 +13,7 @@ const RUNS_ON_NS: u64 = 60 * SECOND_NS;
 const LONGEST_NS: u64 = 365 * 86_400 * SECOND_NS;
 
 /// Passes on the setup of a plot. It lacks the settings of the fixed scenes, so that those count as unused.
-fn with_setup<T>(scenario: &Scenario, read: impl FnOnce(&Setup<'_>) -> T) -> T {
+fn with_setup<T>(setups: &Setups, read: impl FnOnce(&Setup<'_>) -> T) -> T {
     let options = LoadOptions {
         rate: 0,
         surge_from_ns: 0,
@@ -24,21 +24,21 @@ fn with_setup<T>(scenario: &Scenario, read: impl FnOnce(&Setup<'_>) -> T) -> T {
         evict_ns: None,
         approve_ns: None,
         repair_ns: None,
-        ..*scenario.load()
+        ..*setups.load()
     };
-    let layout = if scenario.has_sorted_keys() { KeyLayout::Sorted } else { KeyLayout::Hashed };
+    let layout = if setups.has_sorted_keys() { KeyLayout::Sorted } else { KeyLayout::Hashed };
     let case = Case { load: Load::None, surge: 0, layout, cures: Vec::new() };
-    let (mut setup, parts) = (Setup::new(scenario, &case), scenario.plot_partitions());
+    let (mut setup, parts) = (Setup::new(setups, &case), setups.plot_partitions());
     (setup.options, setup.repair) = (&options, None);
-    setup.cluster = Cluster::divided(scenario, parts, layout == KeyLayout::Sorted);
+    setup.cluster = Cluster::divided(setups, parts, layout == KeyLayout::Sorted);
     setup.traffic.divide_by(parts);
     read(&setup)
 }
 
 /// The times at which a flow, a cure or a fault begins or ends.
-fn event_times(scenario: &Scenario) -> Vec<u64> {
-    let plot = scenario.plot().iter().flat_map(|line| [Some(line.at_ns()), line.end_ns()]);
-    let script = scenario.experiment().script_lines().iter().flat_map(|line| {
+fn event_times(setups: &Setups) -> Vec<u64> {
+    let plot = setups.plot().iter().flat_map(|line| [Some(line.at_ns()), line.end_ns()]);
+    let script = setups.experiment().script_lines().iter().flat_map(|line| {
         let end_ns = if let Verb::Pause(_, Some(ns)) = line.verb { Some(line.at_ns + ns) } else { None };
         [Some(line.at_ns), end_ns]
     });
@@ -50,16 +50,21 @@ fn event_times(scenario: &Scenario) -> Vec<u64> {
 
 impl TrafficRun {
     /// True if two scenarios with a plot give it different inputs.
-    pub fn tells_apart([one, other]: [&Scenario; 2]) -> bool {
-        (one.plot(), one.new_keys) != (other.plot(), other.new_keys)
+    pub fn tells_apart([one, other]: [&Setups; 2]) -> bool {
+        (one.plot(), one.chosen_new_keys()) != (other.plot(), other.chosen_new_keys())
             || with_setup(one, |ours| with_setup(other, |theirs| ours != theirs))
     }
 
     /// Runs the first setup. Its plot must have no flaw.
     pub fn new(scenario: &Scenario) -> Self {
-        with_setup(scenario, |setup| {
+        TrafficRun::of(scenario, scenario.is_given(key::UNTIL))
+    }
+
+    /// Unless its length `is_fixed`, the run waits for its copies.
+    fn of(setups: &Setups, is_fixed: bool) -> Self {
+        with_setup(setups, |setup| {
             let simulation = Simulation::new(setup);
-            let flows = Flows::new(scenario, &simulation);
+            let flows = Flows::new(setups, &simulation);
             let run = TrafficRun {
                 nodes: Vec::new(),
                 keys: flows.keys(),
@@ -67,13 +72,13 @@ impl TrafficRun {
                 splits: Vec::new(),
                 failed: 0.0,
             };
-            Runner { scenario, simulation, flows, parts: Vec::new(), run }.finish()
+            Runner { setups, simulation, flows, parts: Vec::new(), run }.finish(is_fixed)
         })
     }
 }
 
 struct Runner<'a> {
-    scenario: &'a Scenario,
+    setups: &'a Setups,
     simulation: Simulation<'a>,
     flows: Flows<'a>,
     /// Each node's requests, stream by stream.
@@ -82,10 +87,10 @@ struct Runner<'a> {
 }
 
 impl Runner<'_> {
-    fn finish(mut self) -> TrafficRun {
-        let (scenario, times) = (self.scenario, event_times(self.scenario));
-        let (length_ns, is_fixed) = (scenario.experiment().until_ns(), scenario.is_given(key::UNTIL));
-        let has_feedback = scenario.experiment().retries() > 0 || scenario.load().backoff == Backoff::Breaker;
+    fn finish(mut self, is_fixed: bool) -> TrafficRun {
+        let (setups, times) = (self.setups, event_times(self.setups));
+        let length_ns = setups.experiment().until_ns();
+        let has_feedback = setups.experiment().retries() > 0 || setups.load().backoff == Backoff::Breaker;
         let (mut now_ns, mut end_ns) = (0, length_ns);
         while now_ns < end_ns {
             let is_event = times.binary_search(&now_ns).is_ok();
@@ -116,10 +121,10 @@ impl Runner<'_> {
     }
 
     fn obey(&mut self, now_ns: u64) {
-        for line in self.scenario.experiment().script_lines().iter().filter(|line| line.at_ns == now_ns) {
+        for line in self.setups.experiment().script_lines().iter().filter(|line| line.at_ns == now_ns) {
             self.simulation.obey(now_ns, &line.verb);
         }
-        for (at, line) in self.scenario.plot().iter().enumerate().filter(|(_, line)| line.at_ns() == now_ns) {
+        for (at, line) in self.setups.plot().iter().enumerate().filter(|(_, line)| line.at_ns() == now_ns) {
             self.flows.cure(&line.action, &self.simulation);
             if line.action == Action::Splits {
                 self.flows.send(now_ns, &mut self.simulation);

@@ -8,7 +8,7 @@ mod takeover;
 
 pub use events::{Idle, IdleEvent, idle_events, idle_in};
 pub use plot::{IdleLine, idle_in_plot, idle_lines};
-pub use settings::{Unused, is_left_out, unused, unused_settings};
+pub use settings::{Unused, is_idle, is_left_out, unused, unused_settings};
 
 use super::expect::judge;
 use alloc::vec::Vec;
@@ -17,11 +17,26 @@ use quorate_model::{
     util::Named,
 };
 
+/// The views whose simulations a setup runs, whatever is shown: that of its requests, its subjects, and those that answer its
+/// expectations.
+fn simulated_panes(setup: &Scenario) -> Vec<Pane> {
+    let judges = judges(setup);
+    let own = if setup.has_requests() { setup.experiment().traits().pane } else { None };
+    all_panes().filter(|pane| Some(*pane) == own || setup.is_about(*pane) || judges.contains(pane)).collect()
+}
+
 /// The views that a setup reaches: those that are shown, and those that answer its expectations.
 fn panes(setup: &Scenario) -> Vec<Pane> {
-    let judges: Vec<Pane> = setup.expectations().iter().filter_map(|it| judge(setup, it)).collect();
-    let all = Pane::words().into_iter().map(|(_, pane)| pane);
-    all.filter(|pane| setup.shows(*pane) || judges.contains(pane)).collect()
+    let judges = judges(setup);
+    all_panes().filter(|pane| setup.shows(*pane) || judges.contains(pane)).collect()
+}
+
+fn judges(setup: &Scenario) -> Vec<Pane> {
+    setup.expectations().iter().filter_map(|expectation| judge(setup, expectation)).collect()
+}
+
+fn all_panes() -> impl Iterator<Item = Pane> {
+    Pane::words().into_iter().map(|(_, pane)| pane)
 }
 
 pub(super) fn setups(scenario: &Scenario) -> Vec<Scenario> {

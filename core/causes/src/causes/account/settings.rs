@@ -1,11 +1,11 @@
 //! Finds the settings that reach neither a simulation nor a view.
 
-use super::{panes, setups};
+use super::{panes, setups, simulated_panes};
 use alloc::{string::String, vec::Vec};
 use quorate_model::{
     real_systems::SystemConfig,
-    results::inputs,
-    scenario::{Fields, Mention, PlacementKind, Scenario, Setting, key},
+    results::{inputs, picture_inputs},
+    scenario::{Fields, Mention, Pane, Part, PlacementKind, Scenario, Setting, key},
 };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,38 +15,75 @@ pub enum Unused {
     OfRun,
 }
 
-/// `None` if one of the line's setups uses it.
+/// `None` if one of the line's setups uses it, if only for a picture.
 pub fn unused(scenario: &Scenario, line: &Mention) -> Option<Unused> {
-    let all = setups(scenario);
-    unused_by(line.setup.and_then(|at| all.get(at..=at)).unwrap_or(&all), line)
+    unused_by(scenario, line, &is_shown)
 }
 
-fn unused_by(setups: &[Scenario], line: &Mention) -> Option<Unused> {
+/// True if a line could have changed an answer, but doesn't reach the run. With requests, it makes no difference whether a picture
+/// takes the line.
+pub fn is_idle(scenario: &Scenario, line: &Mention) -> bool {
+    let is_used = if scenario.has_requests() { is_simulated } else { is_shown };
+    unused_by(scenario, line, &is_used) == Some(Unused::OfRun)
+}
+
+fn unused_by(
+    scenario: &Scenario,
+    line: &Mention,
+    is_used: &dyn Fn(&Scenario, &Mention) -> bool,
+) -> Option<Unused> {
+    let part = Setting::find(&line.key).map_or(Part::Setups, |(setting, _)| setting.part());
+    if part == Part::Questions {
+        return None;
+    }
+    let all = setups(scenario);
+    let setups = line.setup.and_then(|at| all.get(at..=at)).unwrap_or(&all);
     // A system's own setting means nothing to a setup with another system.
     let has_it = |setup: &&Scenario| {
         line.own.as_ref().is_none_or(|own| {
-            setup.modes()[0].system.as_ref().is_some_and(|chosen| chosen.settings().any(|it| it.key == own))
+            let system = setup.modes()[0].system.as_ref();
+            system.is_some_and(|chosen| chosen.settings().any(|setting| setting.key == own))
         })
     };
     let first = setups.iter().find(has_it)?;
     if setups.iter().filter(has_it).any(|setup| is_used(setup, line)) {
         return None;
     }
+    if part != Part::Setups {
+        return Some(Unused::OfPicture);
+    }
     if line.own.is_some() {
         return Some(Unused::OfRun);
     }
-    let is_of_picture = first.depends_on(line, &|[one, other]| {
-        one.is_drawn_otherwise(other) && one.now().nodes() == other.now().nodes() && line.key != key::SYS
+    let is_label = first.depends_on(line, &|[one, other]| {
+        one.is_labelled_otherwise(other) && one.now().nodes() == other.now().nodes() && line.key != key::SYS
     });
-    Some(if is_of_picture == Some(true) { Unused::OfPicture } else { Unused::OfRun })
+    Some(if is_label == Some(true) { Unused::OfPicture } else { Unused::OfRun })
 }
 
-fn is_used(setup: &Scenario, line: &Mention) -> bool {
+fn is_simulated(setup: &Scenario, line: &Mention) -> bool {
+    let differ = |pane, pair: [&Scenario; 2]| inputs::tells_apart(pane, pair.map(Scenario::setups));
+    reaches(setup, line, &simulated_panes(setup), &differ)
+}
+
+fn is_shown(setup: &Scenario, line: &Mention) -> bool {
+    let differ = |pane, pair: [&Scenario; 2]| {
+        picture_inputs::tells_apart(pane, pair) || inputs::tells_apart(pane, pair.map(Scenario::setups))
+    };
+    reaches(setup, line, &panes(setup), &differ)
+}
+
+fn reaches(
+    setup: &Scenario,
+    line: &Mention,
+    panes: &[Pane],
+    differ: &dyn Fn(Pane, [&Scenario; 2]) -> bool,
+) -> bool {
     // MariaDB runs with a safe `sync_binlog` anyway. But only with this line do we vouch for its power failures.
     if line.own.as_deref() == Some("binlog") {
         return true;
     }
-    panes(setup).into_iter().any(|pane| {
+    panes.iter().any(|&pane| {
         // A run without a placement has a number of copies of its own. The line counts if it says the same.
         if line.key == key::RF
             && let Some(copies) = inputs::unplaced_copies(pane, setup)
@@ -67,16 +104,15 @@ fn is_used(setup: &Scenario, line: &Mention) -> bool {
         {
             return true;
         }
-        setup.depends_on(line, &|pair| inputs::tells_apart(pane, pair)) != Some(false)
+        setup.depends_on(line, &|pair| differ(pane, pair)) != Some(false)
     })
 }
 
 /// The lines of a scenario's address that could have changed an answer, but aren't used.
 pub fn unused_settings(scenario: &Scenario) -> Vec<Mention> {
-    let is_unused = |line: &Mention| unused(scenario, line) == Some(Unused::OfRun);
     let mut lines = written(scenario);
     lines.extend(scenario.experiment().stated().iter().cloned());
-    lines.into_iter().filter(is_unused).collect()
+    lines.into_iter().filter(|line| is_idle(scenario, line)).collect()
 }
 
 /// True if a text has this line, but its address doesn't show it, as when it repeats a default.

@@ -163,7 +163,7 @@ pub(super) fn of_move(run: &MoveRun) -> Observation {
 }
 
 fn racks(scenario: &Scenario, _: usize) -> Option<Observation> {
-    let run = Run::with(Engines::RACKS, scenario.with_edit(&Edit::set(key::SHOW, "racks")).ok()?);
+    let run = Run::with(Engines::RACKS, scenario.with_edit(&Edit::written(key::SHOW, "racks")).ok()?);
     let racks = run.racks().filter(|racks| !racks.is_empty() && racks.layout().fault().is_none())?;
     let stopped = racks.count(Health::Offline) + racks.count(Health::Unavailable);
     Some(observation([(FactKind::Stopped, stopped.into())], 0, 100 * racks.len() as u64))

@@ -95,7 +95,7 @@ impl Reviewer<'_> {
             faults(self.scenario, self.baseline, &[down], &Timeline::uncut(crash_ns, down.to_ns));
         faults.retain(|line| line.at_ns <= until_ns);
         let run = with_writes(self.scenario, &starts, faults, until_ns, timeout_ns);
-        run.with_edit(&Edit::set(key::SHOW, "time")).unwrap_or(run)
+        run.with_edit(&Edit::written(key::SHOW, "time")).unwrap_or(run)
     }
 }
 

@@ -21,7 +21,7 @@ use crate::{
         raft::Bug,
     },
     results::worlds::raft_world,
-    scenario::Scenario,
+    scenario::{Scenario, Setups, Text},
     trace::{self, Actor, ActorAt, EventKind, OpAt, Trace, journal::Journal},
     util::PartitionId,
 };
@@ -68,14 +68,18 @@ impl ConsensusRun {
 
     /// Like [`new`](Self::new), with a bug of any algorithm.
     pub fn with_bug(scenario: &Scenario, bug: Option<PlantedBug>) -> Result<Self, String> {
-        let (mut world, until_ns) =
-            (raft_world(scenario, bug)?.journaled(), scenario.experiment().until_ns());
-        let mut followed = Recorder::new(scenario, world.trace(), 0);
-        let mut others: Vec<Recorder> = (1..world.trace().groups.len())
-            .map(|group| Recorder::new(scenario, world.trace(), group))
-            .collect();
+        Self::following(scenario, &scenario.simulated_key(), bug)
+    }
+
+    /// The key only chooses the group whose logs are kept.
+    fn following(setups: &Setups, key: &Text, bug: Option<PlantedBug>) -> Result<Self, String> {
+        let mut world = raft_world(setups, bug)?.journaled();
+        let until_ns = setups.experiment().until_ns();
+        let group_count = world.trace().groups.len().max(1);
+        let mut recorders: Vec<Recorder> =
+            (0..group_count).map(|group| Recorder::new(setups, world.trace(), group)).collect();
         let breach = loop {
-            let recorded = others.iter_mut().chain([&mut followed]).try_for_each(|recorder| {
+            let recorded = recorders.iter_mut().try_for_each(|recorder| {
                 let group = recorder.group;
                 let mut nodes = world
                     .machines()
@@ -89,14 +93,18 @@ impl ConsensusRun {
             }
         };
         let (mut trace, journal) = world.end_with_journal(breach.map_or(until_ns, |(at_ns, _)| at_ns));
-        Simulation::name_actors(&mut trace, scenario.now());
+        Simulation::name_actors(&mut trace, setups.now());
+        let request = trace.operations.iter().find(|op| trace.texts.get(op.key) == key.as_str());
+        let group =
+            request.and_then(|op| recorders.iter().position(|recorder| recorder.partition == op.partition));
+        let followed = recorders.remove(group.unwrap_or(0));
         let mut groups = Vec::new();
-        for recorder in others {
-            let run = recorder.finish(scenario, trace, breach);
+        for recorder in recorders {
+            let run = recorder.finish(setups, trace, breach);
             groups.push(run.group());
             trace = run.trace;
         }
-        Ok(ConsensusRun { others: groups, journal, ..followed.finish(scenario, trace, breach) })
+        Ok(ConsensusRun { others: groups, journal, ..followed.finish(setups, trace, breach) })
     }
 
     /// The events of this run's group and of its hosts, each with its index in the trace.
@@ -154,8 +162,8 @@ struct Recorder {
 }
 
 impl Recorder {
-    fn new(scenario: &Scenario, trace: &Trace, group: usize) -> Self {
-        let count = scenario.now().nodes().len();
+    fn new(setups: &Setups, trace: &Trace, group: usize) -> Self {
+        let count = setups.now().nodes().len();
         Recorder {
             group,
             partition: trace.groups.get(group).map_or(PartitionId(1), |(partition, _)| *partition),
@@ -165,14 +173,14 @@ impl Recorder {
             steps: alloc::vec![None; count],
             commit_times: Vec::new(),
             safety: Safety::default(),
-            witnesses: scenario.raft_servers(&scenario.raft().witnesses),
+            witnesses: setups.raft_servers(&setups.raft().witnesses),
         }
     }
 
-    fn finish(self, scenario: &Scenario, trace: Trace, breach: Option<(u64, Breach)>) -> ConsensusRun {
+    fn finish(self, setups: &Setups, trace: Trace, breach: Option<(u64, Breach)>) -> ConsensusRun {
         let Recorder { partition, states, events, commit_times, safety, witnesses, .. } = self;
         let committed = commit_times.into_iter().zip(safety.committed().copied()).collect();
-        let (algorithm, has_sessions) = (scenario.algorithm(), scenario.modes()[0].leader.is_idempotent);
+        let (algorithm, has_sessions) = (setups.algorithm(), setups.modes()[0].leader.is_idempotent);
         ConsensusRun {
             algorithm,
             trace,

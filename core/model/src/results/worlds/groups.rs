@@ -17,30 +17,30 @@ pub(crate) struct Grouped<S> {
     /// Each group's partition, and its nodes if a placement has chosen them.
     partitions: Vec<(PartitionId, Option<Vec<ActorAt>>)>,
     /// The protocol's setup for each group.
-    pub(super) setups: Vec<S>,
+    pub(super) of_groups: Vec<S>,
 }
 
 impl WorldBuilder<'_> {
-    /// Reads the script, and returns it with the groups that its keys use. The followed key's group is the first.
+    /// Reads the script, and returns it with the groups that its keys use. The first group is the one that the setups name.
     pub(super) fn script_and_groups(&mut self) -> Result<(Script, Vec<Members>), String> {
-        if self.scenario.experiment().is_sharded() {
-            self.placement = Some(ReplicaPlacement::new(self.scenario, &[])?);
+        if self.setups.experiment().is_sharded() {
+            self.placement = Some(ReplicaPlacement::new(self.setups, &[])?);
         }
-        self.group(self.scenario.simulated_key())?;
+        self.group(self.setups.first_group_key().as_str())?;
         let script = self.script()?;
         Ok((script, self.used_partitions.iter().map(|partition| members(self, *partition)).collect()))
     }
 
-    /// `setups` has one for each group.
+    /// `of_groups` has one for each group.
     pub(super) fn plan_of_groups<S>(
         self,
         (network, script): (Network, Script),
         groups: Vec<Members>,
-        setups: Vec<S>,
+        of_groups: Vec<S>,
     ) -> Plan<Grouped<S>> {
         let placed = |group: Members| (group.partition, self.placement.is_some().then_some(group.nodes));
         let partitions = groups.into_iter().map(placed).collect();
-        self.plan(network, script, Grouped { partitions, setups })
+        self.plan(network, script, Grouped { partitions, of_groups })
     }
 }
 
@@ -50,9 +50,9 @@ impl<S> Plan<Grouped<S>> {
         self,
         machine: impl Fn(&S, ActorAt, Actor) -> Option<M>,
     ) -> World<Groups<M>> {
-        let Plan { stage, protocol: Grouped { partitions, setups } } = self;
+        let Plan { stage, protocol: Grouped { partitions, of_groups } } = self;
         let mut world = stage.world(|me, actor| {
-            let groups = partitions.iter().zip(&setups);
+            let groups = partitions.iter().zip(&of_groups);
             Groups::new(groups.map(|((partition, _), setup)| (*partition, machine(setup, me, actor))))
         });
         world.trace_mut().groups =

@@ -6,7 +6,7 @@ use crate::{
     protocol::Workload,
     protocol::leader_follower::{Bug, InSyncRules, LeaderFollower, Members, Quirks, Rules, Setup, Waits},
     real_systems::SystemConfig,
-    scenario::{Mode, Scenario, SchemeKind, Verb},
+    scenario::{Mode, SchemeKind, Setups, Verb},
     sim::{Fault, Network, Peer, Step, World},
     trace::{Actor, ActorAt},
     util::{NodeId, OrderBy, PartitionId},
@@ -21,21 +21,21 @@ pub(crate) struct Leader {
 }
 
 /// On failure, returns a message to show to the user.
-pub(crate) fn leader_plan(scenario: &Scenario, mode: &Mode) -> Result<Plan<Leader>, String> {
+pub(crate) fn leader_plan(setups: &Setups, mode: &Mode) -> Result<Plan<Leader>, String> {
     let (ref rules, of_system) = mode.quirks();
-    let script = scenario.experiment().script_lines();
-    let voters = scenario.voters(mode);
+    let script = setups.experiment().script_lines();
+    let voters = setups.voters(mode);
     let is_watched = rules.detect != Detector::None && voters.is_none()
         || rules.pipeline.is_some()
         || rules.in_sync_lag_ns().is_some()
         || script.iter().any(|line| matches!(line.verb, Verb::Transfer(..) | Verb::Promote(..)));
-    let is_watched = is_watched && !scenario.elects_master(mode);
+    let is_watched = is_watched && !setups.elects_master(mode);
     let mut builder =
-        WorldBuilder::new(scenario, is_watched.then_some(Actor::Monitor))?.with_monitor_for_changes();
-    if scenario.now().scheme() != SchemeKind::Ring || scenario.experiment().is_sharded() {
-        builder.placement = Some(ReplicaPlacement::new(scenario, &[])?);
+        WorldBuilder::new(setups, is_watched.then_some(Actor::Monitor))?.with_monitor_for_changes();
+    if setups.now().scheme() != SchemeKind::Ring || setups.experiment().is_sharded() {
+        builder.placement = Some(ReplicaPlacement::new(setups, &[])?);
     }
-    builder.copies = scenario.unplaced_copies();
+    builder.copies = setups.unplaced_copies();
     let Schedule { mut script, workload } = builder.schedule()?;
     let network = builder.network()?;
     let quirks = in_this_cluster(&of_system, &builder, mode, rules);
@@ -43,7 +43,7 @@ pub(crate) fn leader_plan(scenario: &Scenario, mode: &Mode) -> Result<Plan<Leade
     let mut setup = setup(&builder, rules, quirks, &network);
     for group in &mut setup.groups {
         // The highest priority leads first, unless the reader has chosen a member that can lead.
-        let first = builder.scenario.experiment().first_leader().and_then(|id| builder.node(id));
+        let first = builder.setups.experiment().first_leader().and_then(|id| builder.node(id));
         group.nodes.order_by_key(|node| {
             let priority = setup.quirks.priority(*node);
             Reverse((priority > 0 && Some(*node) == first && !setup.quirks.priorities.is_empty(), priority))
@@ -54,15 +54,15 @@ pub(crate) fn leader_plan(scenario: &Scenario, mode: &Mode) -> Result<Plan<Leade
 
 /// Builds the simulated cluster at time 0. On failure, returns a message to show to the user.
 pub(crate) fn leader_world(
-    scenario: &Scenario,
+    setups: &Setups,
     mode: &Mode,
     bug: Option<Bug>,
 ) -> Result<World<LeaderFollower>, String> {
-    let Plan { stage, protocol: Leader { setup, workload } } = leader_plan(scenario, mode)?;
+    let Plan { stage, protocol: Leader { setup, workload } } = leader_plan(setups, mode)?;
     let setup = Rc::new(Setup { bug, ..setup });
     let quirks = &setup.quirks;
     let machine = |me: ActorAt, actor: Actor| LeaderFollower::of(actor, me, &setup, workload.clone());
-    let has_all_nodes = setup.groups[0].nodes.len() == scenario.now().nodes().len();
+    let has_all_nodes = setup.groups[0].nodes.len() == setups.now().nodes().len();
     let is_everywhere = !stage.is_placed && has_all_nodes && quirks.arbiter.is_none();
     let mut world = stage.world(machine).with_connections(quirks.connection_ns);
     world.trace_mut().has_pipeline = setup.rules.pipeline.is_some();
@@ -80,8 +80,8 @@ pub(crate) fn leader_world(
 fn in_this_cluster(of_system: &Quirks, builder: &WorldBuilder<'_>, mode: &Mode, rules: &Rules) -> Quirks {
     let chosen = mode.system.as_ref();
     let nodes: Vec<ActorAt> =
-        builder.scenario.now().nodes().iter().filter_map(|node| builder.node(node.id)).collect();
-    let voters = builder.scenario.voters(mode);
+        builder.setups.now().nodes().iter().filter_map(|node| builder.node(node.id)).collect();
+    let voters = builder.setups.voters(mode);
     let has_votes = voters.is_some();
     let priorities = nodes.iter().enumerate().filter_map(|(at, node)| Some((*node, chosen?.priority(at))));
     Quirks {
@@ -93,7 +93,7 @@ fn in_this_cluster(of_system: &Quirks, builder: &WorldBuilder<'_>, mode: &Mode, 
         priorities: priorities.filter(|(_, priority)| has_votes && *priority != 1).collect(),
         picks_standby: chosen.is_some_and(|it| it.picks_standby(rules)),
         trusts_reports: chosen.is_some_and(|it| it.get("sen") == "apart" && it.get("fo") != "none"),
-        electors: if builder.scenario.elects_master(mode) { nodes } else { Vec::new() },
+        electors: if builder.setups.elects_master(mode) { nodes } else { Vec::new() },
         shards: shards(builder, mode),
         ..*of_system
     }
@@ -120,7 +120,7 @@ fn side_with_masters(builder: &WorldBuilder<'_>, shards: &[Members], script: &mu
 }
 
 fn setup(builder: &WorldBuilder<'_>, rules: &Rules, quirks: Quirks, network: &Network) -> Setup {
-    let experiment = builder.scenario.experiment();
+    let experiment = builder.setups.experiment();
     let groups: Vec<Members> =
         builder.used_partitions.iter().map(|partition| members(builder, *partition)).collect();
     let clients = builder.clients();
@@ -139,7 +139,7 @@ fn setup(builder: &WorldBuilder<'_>, rules: &Rules, quirks: Quirks, network: &Ne
         Actor::Client(_) | Actor::Monitor => 0,
     };
     let in_sync =
-        InSyncRules::new(rules, builder.scenario.now().min_insync()).filter(|_| rules.pipeline.is_none());
+        InSyncRules::new(rules, builder.setups.now().min_insync()).filter(|_| rules.pipeline.is_none());
     let of_nodes = if in_sync.is_some() { rules.with_controller() } else { rules.clone() };
     Setup {
         rules: Rules { beat_ns: rules.beat_ns(), ..of_nodes },
@@ -156,7 +156,7 @@ fn setup(builder: &WorldBuilder<'_>, rules: &Rules, quirks: Quirks, network: &Ne
         timeout_ns: experiment.timeout_ns(),
         retries: experiment.retries(),
         retry_wait_ns: experiment.retry_wait_ns(),
-        seed: builder.scenario.now().seed(),
+        seed: builder.setups.now().seed(),
         tie: experiment.tie as usize - 1,
         phase: experiment.phase.into(),
         bug: None,
@@ -167,9 +167,9 @@ fn setup(builder: &WorldBuilder<'_>, rules: &Rules, quirks: Quirks, network: &Ne
 pub(super) fn members(builder: &WorldBuilder<'_>, partition: usize) -> Members {
     let nodes = match &builder.placement {
         None => {
-            let first = builder.scenario.experiment().first_leader();
+            let first = builder.setups.experiment().first_leader();
             let others =
-                builder.scenario.now().nodes().iter().map(|node| node.id).filter(|id| Some(*id) != first);
+                builder.setups.now().nodes().iter().map(|node| node.id).filter(|id| Some(*id) != first);
             let mut ids: Vec<NodeId> = first.into_iter().chain(others).collect();
             ids.order_by_key(|id| builder.plan.starts_outside(*id));
             ids.into_iter().take(builder.copies).filter_map(|id| builder.node(id)).collect()

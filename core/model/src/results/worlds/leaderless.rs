@@ -8,7 +8,7 @@ use crate::{
     },
     quorum::Level,
     real_systems::without_leader,
-    scenario::{Load, Node, Scenario, SchemeKind, ScriptLine, Verb},
+    scenario::{Load, Node, SchemeKind, ScriptLine, Setups, Verb},
     sim::{Fate, Network, World},
     storage::conflict::Conflict,
     trace::{Actor, ActorAt},
@@ -24,19 +24,19 @@ pub(crate) struct WithoutLeader {
 }
 
 /// On failure, returns a message to show to the user.
-pub(crate) fn leaderless_plan(scenario: &Scenario) -> Result<Plan<WithoutLeader>, String> {
-    let (ref rules, quirks) = without_leader(&scenario.modes()[0]);
+pub(crate) fn leaderless_plan(setups: &Setups) -> Result<Plan<WithoutLeader>, String> {
+    let (ref rules, quirks) = without_leader(&setups.modes()[0]);
     let quirks = Quirks {
-        check_ns: quirks.check_ns.filter(|ns| needs_checks(scenario, rules, *ns)),
-        checks_from_ns: first_trouble_ns(scenario),
+        check_ns: quirks.check_ns.filter(|ns| needs_checks(setups, rules, *ns)),
+        checks_from_ns: first_trouble_ns(setups),
         ..quirks
     };
-    check_levels(scenario, rules)?;
-    let mut builder = WorldBuilder::new(scenario, None)?.with_monitor_for_changes();
+    check_levels(setups, rules)?;
+    let mut builder = WorldBuilder::new(setups, None)?.with_monitor_for_changes();
     // On a ring, a node that joins later splits existing ranges. So we derive the partitions from the tokens of all nodes,
     // including those that haven't joined yet.
-    let absent = if scenario.now().scheme() == SchemeKind::Ring { Vec::new() } else { newcomers(&builder) };
-    builder.placement = Some(ReplicaPlacement::new(scenario, &absent)?);
+    let absent = if setups.now().scheme() == SchemeKind::Ring { Vec::new() } else { newcomers(&builder) };
+    builder.placement = Some(ReplicaPlacement::new(setups, &absent)?);
     let Schedule { script, workload } = builder.schedule()?;
     let network = builder.network()?;
     let mut setup = setup(&builder, rules, &network)?;
@@ -51,8 +51,8 @@ pub(crate) fn leaderless_plan(scenario: &Scenario) -> Result<Plan<WithoutLeader>
 }
 
 /// Builds the simulated cluster at time 0. On failure, returns a message to show to the user.
-pub(crate) fn leaderless_world(scenario: &Scenario, bug: Option<Bug>) -> Result<World<Leaderless>, String> {
-    let Plan { stage, protocol: WithoutLeader { setup, quirks, workload } } = leaderless_plan(scenario)?;
+pub(crate) fn leaderless_world(setups: &Setups, bug: Option<Bug>) -> Result<World<Leaderless>, String> {
+    let Plan { stage, protocol: WithoutLeader { setup, quirks, workload } } = leaderless_plan(setups)?;
     let setup = Rc::new(Setup { bug, ..setup });
     let mut world = stage.world(|me, actor| match actor {
         Actor::Node(_) => quirks.node(&setup, me),
@@ -66,22 +66,22 @@ pub(crate) fn leaderless_world(scenario: &Scenario, bug: Option<Bug>) -> Result<
 }
 
 /// When a check could first miss a node. Checks wait for that, so that a fault which a reader adds doesn't change the run before it.
-fn first_trouble_ns(scenario: &Scenario) -> u64 {
-    let lines = scenario.experiment().script_lines().iter();
+fn first_trouble_ns(setups: &Setups) -> u64 {
+    let lines = setups.experiment().script_lines().iter();
     let first = lines.filter(|line| line.verb.request_options().is_none()).map(|line| line.at_ns).min();
-    first.filter(|_| scenario.now().off().next().is_none()).unwrap_or_default()
+    first.filter(|_| setups.now().off().next().is_none()).unwrap_or_default()
 }
 
 /// True if a client's checks can change which node it asks. Otherwise they are left out, since they would only crowd the picture.
-fn needs_checks(scenario: &Scenario, rules: &Rules, interval_ns: u64) -> bool {
-    let (experiment, has_driver) = (scenario.experiment(), rules.coordinate == Coordinate::Driver);
+fn needs_checks(setups: &Setups, rules: &Rules, interval_ns: u64) -> bool {
+    let (experiment, has_driver) = (setups.experiment(), rules.coordinate == Coordinate::Driver);
     let noticed_ns = |line: &ScriptLine| match line.verb {
         // A driver sees a closed connection without any check.
         Verb::Kill(_) | Verb::Stop(_) if !has_driver => Some(line.at_ns),
         Verb::Crash(_) | Verb::Pause(..) | Verb::Cut(..) | Verb::Split(_) => Some(line.at_ns + interval_ns),
         _ => None,
     };
-    let from_start = scenario.now().off().next().map(|_| 0);
+    let from_start = setups.now().off().next().map(|_| 0);
     let Some(from_ns) = experiment.script_lines().iter().filter_map(noticed_ns).chain(from_start).min()
     else {
         return false;
@@ -95,10 +95,10 @@ fn needs_checks(scenario: &Scenario, rules: &Rules, interval_ns: u64) -> bool {
 }
 
 /// Refuses levels that make sense only with a leader, and `any` for reads.
-fn check_levels(scenario: &Scenario, rules: &Rules) -> Result<(), String> {
+fn check_levels(setups: &Setups, rules: &Rules) -> Result<(), String> {
     why_refused(rules.write_level, false).map_or(Ok(()), |why| Err(format!("wl={why}")))?;
     why_refused(rules.read_level, true).map_or(Ok(()), |why| Err(format!("rl={why}")))?;
-    for line in scenario.experiment().script_lines() {
+    for line in setups.experiment().script_lines() {
         let level = line.verb.request_options().and_then(|options| options.level);
         if let Some(why) = why_refused(level, matches!(line.verb, Verb::Get(..))) {
             return Err(format!("do={}: {why}", line.line()));
@@ -121,7 +121,7 @@ fn why_refused(level: Option<Level>, is_read: bool) -> Option<String> {
 
 fn setup(builder: &WorldBuilder<'_>, rules: &Rules, network: &Network) -> Result<Setup, String> {
     let placement = builder.placement.as_ref().ok_or("there are no partitions: add one")?;
-    let (cluster, experiment) = (builder.scenario.now(), builder.scenario.experiment());
+    let (cluster, experiment) = (builder.setups.now(), builder.setups.experiment());
     let mut later_groups = groups_by_membership(builder, placement)?;
     let groups = later_groups.remove(0);
     check_counts(rules, &groups)?;
@@ -167,7 +167,7 @@ fn groups_by_membership(
     let mut all: Vec<Vec<Group>> = Vec::new();
     loop {
         let without_absent =
-            if absent.is_empty() { None } else { Some(ReplicaPlacement::new(builder.scenario, &absent)?) };
+            if absent.is_empty() { None } else { Some(ReplicaPlacement::new(builder.setups, &absent)?) };
         let placement = without_absent.as_ref().unwrap_or(with_all_nodes);
         let groups = builder.used_partitions.iter().enumerate().map(|(at, partition)| {
             let now =
@@ -250,7 +250,7 @@ fn group(
     let ReplicaPlacement { layout, ring } = placement;
     let replicas = layout.table().replicas(partition);
     let mut others = Vec::new();
-    if builder.scenario.now().scheme() == SchemeKind::Ring && partition < ring.ring.len() {
+    if builder.setups.now().scheme() == SchemeKind::Ring && partition < ring.ring.len() {
         ring.ring.replicas_from(partition, ring.ring.nodes_with_tokens(), &mut others);
     }
     let count = layout.topology().len() as u32;
@@ -286,9 +286,9 @@ fn dc(builder: &WorldBuilder<'_>, actor: Actor) -> u32 {
 }
 
 fn dc_index(builder: &WorldBuilder<'_>, node: Option<NodeId>) -> u32 {
-    let scenario = builder.scenario;
-    let dc = node.and_then(|id| scenario.now().site(id)).map_or_else(|| scenario.level_dc(), |site| site.dc);
-    scenario.now().dcs().iter().position(|known| *known == dc).unwrap_or(0) as u32
+    let setups = builder.setups;
+    let dc = node.and_then(|id| setups.now().site(id)).map_or_else(|| setups.level_dc(), |site| site.dc);
+    setups.now().dcs().iter().position(|known| *known == dc).unwrap_or(0) as u32
 }
 
 /// For each actor, all nodes sorted by latency: the actor itself first, and ties in the order of the list.

@@ -13,7 +13,7 @@ mod stage;
 use crate::results::{placement::PartitionLayout, ring_cache::ClusterRing};
 use crate::{
     protocol::{Roster, Workload},
-    scenario::{Keys, Load, MemberChange, MemberPlan, RequestOptions, Scenario},
+    scenario::{Keys, Load, MemberChange, MemberPlan, RequestOptions, Setups},
     sim::{ActorSpec, ClientRequest, Latency, Network, Peer, Route, Step},
     trace::{Actor, ActorAt, OpKind, TextAt, Texts},
     util::{ClientId, NodeId, PartitionId, Unit, limit},
@@ -36,7 +36,7 @@ use stage::Stage;
 
 /// Collects the parts of a simulated cluster. Call [`schedule`](Self::schedule) before reading `used_partitions` or `texts`.
 struct WorldBuilder<'a> {
-    scenario: &'a Scenario,
+    setups: &'a Setups,
     actors: Vec<Actor>,
     /// The placement of replicas, or `None` if there is a single partition that all nodes hold.
     placement: Option<ReplicaPlacement>,
@@ -65,11 +65,11 @@ struct Schedule {
 
 impl ReplicaPlacement {
     /// Places the replicas on all nodes except `absent`. The other nodes keep their tokens.
-    fn new(scenario: &Scenario, absent: &[NodeId]) -> Result<Self, String> {
+    fn new(setups: &Setups, absent: &[NodeId]) -> Result<Self, String> {
         let off: Vec<Unit> = absent.iter().copied().map(Unit::Node).collect();
-        let ring = Arc::new(ClusterRing::new(&scenario.now().with_only_off(&off), &[]));
-        let cluster = &scenario.now().without(absent);
-        let layout = PartitionLayout::new(cluster, cluster, &ring, scenario.keys());
+        let ring = Arc::new(ClusterRing::new(&setups.now().with_only_off(&off), &[]));
+        let cluster = &setups.now().without(absent);
+        let layout = PartitionLayout::new(cluster, cluster, &ring, setups.keys());
         match layout.fault() {
             Some(fault) => Err(fault.to_string()),
             None => Ok(ReplicaPlacement { layout, ring }),
@@ -79,8 +79,8 @@ impl ReplicaPlacement {
 
 impl<'a> WorldBuilder<'a> {
     /// Creates a builder whose actors are the clients, the nodes, and the optional monitor in `others`.
-    fn new(scenario: &'a Scenario, others: Option<Actor>) -> Result<Self, String> {
-        let (cluster, experiment) = (scenario.now(), scenario.experiment());
+    fn new(setups: &'a Setups, others: Option<Actor>) -> Result<Self, String> {
+        let (cluster, experiment) = (setups.now(), setups.experiment());
         let nodes = cluster.nodes().len() as u32;
         if nodes > limit::SIM_NODES {
             let most = limit::SIM_NODES;
@@ -94,7 +94,7 @@ impl<'a> WorldBuilder<'a> {
             .chain(others)
             .collect();
         Ok(WorldBuilder {
-            scenario,
+            setups,
             actors,
             placement: None,
             texts: Texts::default(),
@@ -161,7 +161,7 @@ impl<'a> WorldBuilder<'a> {
     }
 
     fn plan<P>(self, network: Network, script: Vec<(u64, Step)>, protocol: P) -> Plan<P> {
-        let experiment = self.scenario.experiment();
+        let experiment = self.setups.experiment();
         let host = |&actor: &Actor| {
             let (disk_ns, skew_ns, drift_ppm) = match actor {
                 Actor::Node(id) => {
@@ -191,8 +191,8 @@ impl<'a> WorldBuilder<'a> {
 
     /// Builds the network. Per-link latency rules override the default rule.
     fn network(&self) -> Result<Network, String> {
-        let experiment = self.scenario.experiment();
-        let (seed, loss_ppm) = (self.scenario.now().seed(), experiment.loss_ppm());
+        let experiment = self.setups.experiment();
+        let (seed, loss_ppm) = (self.setups.now().seed(), experiment.loss_ppm());
         let base = experiment.links().iter().rev().find(|rule| rule.ends.is_none());
         let base = base.map_or(Latency::Constant(0), |rule| rule.latency.clone());
         let mut network = Network::new(self.actors.len(), base.clone(), loss_ppm, seed);
@@ -225,17 +225,17 @@ impl<'a> WorldBuilder<'a> {
 
     /// The name of an actor's data centre. Clients and the monitor are in the data centre that local consistency levels refer to.
     fn dc_name(&self, actor: Actor) -> String {
-        let cluster = self.scenario.now();
+        let cluster = self.setups.now();
         let dc = match actor {
             Actor::Node(id) => cluster.site(id).map(|site| site.dc),
             _ => None,
         };
-        cluster.name_of(Unit::Dc(dc.unwrap_or_else(|| self.scenario.level_dc())))
+        cluster.name_of(Unit::Dc(dc.unwrap_or_else(|| self.setups.level_dc())))
     }
 
     /// The operations that clients generate themselves, if any.
     fn workload(&mut self) -> Result<Option<Rc<Workload>>, String> {
-        let (experiment, keys) = (self.scenario.experiment(), self.scenario.keys());
+        let (experiment, keys) = (self.setups.experiment(), self.setups.keys());
         let count = keys.count().min(limit::SIM_KEYS);
         let skew = match experiment.load() {
             Load::None => return Ok(None),
@@ -291,7 +291,7 @@ impl<'a> WorldBuilder<'a> {
             expected,
             partition,
             group,
-            level: options.level.filter(|_| self.scenario.experiment().replication().takes_level(kind)),
+            level: options.level.filter(|_| self.setups.experiment().replication().takes_level(kind)),
             coordinator,
             is_from_workload: false,
         })

@@ -6,7 +6,7 @@ use crate::{
         leader_follower::Members,
         multi_leader::{Bug, MultiLeader, Setup},
     },
-    scenario::{Mode, Scenario, Verb},
+    scenario::{Mode, Setups, Verb},
     sim::{Groups, Latency, Network, Peer, Step, World},
     storage::conflict::Conflict,
     trace::{Actor, ActorAt, OpKind},
@@ -26,7 +26,7 @@ const EVICTION_NS: u64 = 5_000_000_000;
 
 /// Builds the simulated cluster at time 0. On failure, returns a message to show to the user.
 pub(crate) fn multi_leader_world(
-    scenario: &Scenario,
+    setups: &Setups,
     mode: &Mode,
     bug: Option<Bug>,
 ) -> Result<World<Groups<MultiLeader>>, String> {
@@ -34,23 +34,23 @@ pub(crate) fn multi_leader_world(
         let has_part = !matches!(actor, Actor::Node(_)) || setup.dcs.iter().any(|nodes| nodes.contains(&me));
         has_part.then(|| MultiLeader::new(setup, me, actor))
     };
-    Ok(multi_leader_plan(scenario, mode, bug)?.world(machine).at_most(limit::MULTI_STEPS))
+    Ok(multi_leader_plan(setups, mode, bug)?.world(machine).at_most(limit::MULTI_STEPS))
 }
 
 /// On failure, returns a message to show to the user.
 pub(crate) fn multi_leader_plan(
-    scenario: &Scenario,
+    setups: &Setups,
     mode: &Mode,
     bug: Option<Bug>,
 ) -> Result<Plan<Grouped<Rc<Setup>>>, String> {
-    scenario.check_several_leaders()?;
-    let experiment = scenario.experiment();
-    let mut builder = WorldBuilder::new(scenario, None)?;
+    setups.check_several_leaders()?;
+    let experiment = setups.experiment();
+    let mut builder = WorldBuilder::new(setups, None)?;
     let (script, groups) = builder.script_and_groups()?;
     if builder.placement.is_some() {
         check_groups(&builder, &groups)?;
     }
-    let dc_of: Vec<usize> = builder.actors.iter().map(|actor| scenario.dc_index(*actor)).collect();
+    let dc_of: Vec<usize> = builder.actors.iter().map(|actor| setups.dc_index(*actor)).collect();
     let network = network(&builder, &dc_of)?;
     let actors = || (0..dc_of.len() as u16).map(ActorAt);
     let is_sharded = builder.placement.is_some();
@@ -78,7 +78,7 @@ pub(crate) fn multi_leader_plan(
             partition: group.partition,
             rules: mode.multi,
             conflict: mode.quorum.conflict,
-            dcs: (0..scenario.leader_places().len()).map(|dc| nodes(group, dc)).collect(),
+            dcs: (0..setups.leader_places().len()).map(|dc| nodes(group, dc)).collect(),
             outsiders: actors()
                 .filter(|at| matches!(builder.actors[at.at()], Actor::Node(_)) && !group.nodes.contains(at))
                 .collect(),
@@ -97,8 +97,8 @@ pub(crate) fn multi_leader_plan(
             bug,
         })
     };
-    let setups: Vec<Rc<Setup>> = groups.iter().map(setup).collect();
-    Ok(builder.plan_of_groups((network, script), groups, setups))
+    let of_groups: Vec<Rc<Setup>> = groups.iter().map(setup).collect();
+    Ok(builder.plan_of_groups((network, script), groups, of_groups))
 }
 
 /// The requests that Galera's `wsrep_sync_wait` names, each by its bit.
@@ -121,17 +121,17 @@ fn synced_kinds(mode: &Mode) -> Vec<OpKind> {
 
 /// Checks what a run with one group per partition needs.
 fn check_groups(builder: &WorldBuilder<'_>, groups: &[Members]) -> Result<(), String> {
-    let (scenario, cluster) = (builder.scenario, builder.scenario.now());
+    let (setups, cluster) = (builder.setups, builder.setups.now());
     if !builder.plan.changes.is_empty() {
         return Err("nodes can’t join or leave while each partition has several leaders: remove that event, or use one group".into());
     }
-    if scenario.experiment().script_lines().iter().any(|line| matches!(line.verb, Verb::Insert(..))) {
+    if setups.experiment().script_lines().iter().any(|line| matches!(line.verb, Verb::Insert(..))) {
         return Err("an insert has no key to choose a partition by: use put, or one group".into());
     }
     for (group, (at, dc)) in
         groups.iter().flat_map(|group| cluster.dcs().into_iter().enumerate().map(move |dc| (group, dc)))
     {
-        if group.nodes.iter().all(|node| scenario.dc_index(builder.actors[node.at()]) != at) {
+        if group.nodes.iter().all(|node| setups.dc_index(builder.actors[node.at()]) != at) {
             let (partition, dc) = (group.partition, cluster.name_of(Unit::Dc(dc)));
             return Err(format!(
                 "{partition} has no replica in {dc}: choose a placement that spreads copies over data centres"
@@ -144,12 +144,12 @@ fn check_groups(builder: &WorldBuilder<'_>, groups: &[Members]) -> Result<(), St
 /// Builds the network. A rule for a single link takes precedence over the latency between data centres, which takes precedence
 /// over the rule for all links.
 fn network(builder: &WorldBuilder<'_>, dc_of: &[usize]) -> Result<Network, String> {
-    let (cluster, experiment) = (builder.scenario.now(), builder.scenario.experiment());
+    let (cluster, experiment) = (builder.setups.now(), builder.setups.experiment());
     let (base, wan) = (&experiment.links()[0].latency, experiment.wan_ns().map(Latency::Constant));
     let dc = |place| {
         cluster.nodes().iter().find(|node| node.is_in(place)).map_or(place, |node| Unit::Dc(node.site.dc))
     };
-    let dcs: Vec<Unit> = builder.scenario.leader_places().into_iter().map(dc).collect();
+    let dcs: Vec<Unit> = builder.setups.leader_places().into_iter().map(dc).collect();
     let names: Vec<String> = dcs.iter().map(|dc| cluster.name_of(*dc)).collect();
     let mut network = Network::new(dc_of.len(), base.clone(), experiment.loss_ppm(), cluster.seed());
     for (one, other) in (0..dc_of.len()).flat_map(|one| (0..one).map(move |other| (one, other))) {

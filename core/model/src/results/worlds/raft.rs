@@ -8,7 +8,7 @@ use crate::{
         leader_follower::Members,
         raft::Config,
     },
-    scenario::{Scenario, Verb},
+    scenario::{Setups, Verb},
     sim::{Groups, World},
     trace::{Actor, ActorAt},
     util::{PartitionId, limit},
@@ -19,88 +19,85 @@ use alloc::{format, string::String, vec::Vec};
 const MAX_BUSY_GROUPS: usize = 8;
 
 /// On failure, returns a message to show to the user.
-pub(crate) fn raft_plan(
-    scenario: &Scenario,
-    bug: Option<PlantedBug>,
-) -> Result<Plan<Grouped<Setup>>, String> {
-    scenario.check_raft()?;
-    let mut builder = WorldBuilder::new(scenario, Some(Actor::Monitor))?;
+pub(crate) fn raft_plan(setups: &Setups, bug: Option<PlantedBug>) -> Result<Plan<Grouped<Setup>>, String> {
+    setups.check_raft()?;
+    let mut builder = WorldBuilder::new(setups, Some(Actor::Monitor))?;
     let ((script, groups), network) = (builder.script_and_groups()?, builder.network()?);
-    let whole = setup(scenario, ActorAt(builder.clients().len() as u16), bug);
+    let whole = setup(setups, ActorAt(builder.clients().len() as u16), bug);
     let of_group = |(at, group)| {
-        if builder.placement.is_some() { narrowed(scenario, &whole, group, at == 0) } else { Ok(whole) }
+        if builder.placement.is_some() { narrowed(setups, &whole, group, at == 0) } else { Ok(whole) }
     };
-    let setups = groups.iter().enumerate().map(of_group).collect::<Result<Vec<_>, _>>()?;
-    Ok(builder.plan_of_groups((network, script), groups, setups))
+    let of_groups = groups.iter().enumerate().map(of_group).collect::<Result<Vec<_>, _>>()?;
+    Ok(builder.plan_of_groups((network, script), groups, of_groups))
 }
 
 /// Builds the simulated cluster at time 0. On failure, returns a message to show to the user.
 pub(crate) fn raft_world(
-    scenario: &Scenario,
+    setups: &Setups,
     bug: Option<PlantedBug>,
 ) -> Result<World<Groups<Consensus>>, String> {
-    let plan = raft_plan(scenario, bug)?;
-    let steps = limit::RAFT_STEPS * plan.protocol.setups.len().min(MAX_BUSY_GROUPS) as u64;
+    let plan = raft_plan(setups, bug)?;
+    let steps = limit::RAFT_STEPS * plan.protocol.of_groups.len().min(MAX_BUSY_GROUPS) as u64;
     Ok(plan.world(|setup, me, actor| Some(Consensus::new(setup, me, actor))).at_most(steps))
 }
 
 /// ZooKeeper's servers would wait for a first leader that is down until `initLimit`. Real ones never choose it.
-fn first_leader(scenario: &Scenario) -> Option<NodeId> {
-    let is_zookeeper = scenario.has_system() && scenario.algorithm() == Algorithm::Zab;
-    scenario.experiment().first_leader().filter(|id| !(is_zookeeper && scenario.now().is_down(*id)))
+fn first_leader(setups: &Setups) -> Option<NodeId> {
+    let is_zookeeper = setups.has_system() && setups.algorithm() == Algorithm::Zab;
+    setups.experiment().first_leader().filter(|id| !(is_zookeeper && setups.now().is_down(*id)))
 }
 
 /// The setup of one group of all servers.
-fn setup(scenario: &Scenario, first_server: ActorAt, bug: Option<PlantedBug>) -> Setup {
-    let (experiment, mode) = (scenario.experiment(), &scenario.modes()[0]);
-    let servers: Servers = (0..scenario.now().nodes().len()).collect();
+fn setup(setups: &Setups, first_server: ActorAt, bug: Option<PlantedBug>) -> Setup {
+    let (experiment, mode) = (setups.experiment(), &setups.modes()[0]);
+    let servers: Servers = (0..setups.now().nodes().len()).collect();
     Setup {
-        algorithm: scenario.algorithm(),
+        algorithm: setups.algorithm(),
         partition: PartitionId(1),
         config: Config {
-            rules: scenario.consensus_rules(),
-            heartbeat_ns: scenario.raft_heartbeat_ns(),
-            witnesses: scenario.raft_servers(&scenario.raft().witnesses),
+            rules: setups.consensus_rules(),
+            heartbeat_ns: setups.raft_heartbeat_ns(),
+            witnesses: setups.raft_servers(&setups.raft().witnesses),
             bug: if let Some(PlantedBug::Raft(bug)) = bug { Some(bug) } else { None },
         },
         bug,
         servers,
         first_server,
-        membership: scenario.first_membership(),
+        membership: setups.first_membership(),
         contacts: servers,
-        first_candidate: scenario.raft_servers(first_leader(scenario).as_slice()).iter().next(),
+        first_candidate: setups.raft_servers(first_leader(setups).as_slice()).iter().next(),
         snapshot_entries: mode.leader.keep,
         has_sessions: mode.leader.is_idempotent,
         timeout_ns: experiment.timeout_ns(),
         retries: experiment.retries(),
         retry_wait_ns: experiment.retry_wait_ns(),
-        seed: scenario.now().seed(),
+        seed: setups.now().seed(),
         habits: mode.system.as_ref().map_or_default(|it| it.elected_habits(experiment.timeout_ns())),
     }
 }
 
-/// The setup of one partition's group. Its first replica leads first. `first`, `add` and `rm` are about the followed group.
-fn narrowed(scenario: &Scenario, whole: &Setup, group: &Members, is_followed: bool) -> Result<Setup, String> {
+/// The setup of one partition's group. Its first replica leads first. `first`, `add` and `rm` are about the first group.
+fn narrowed(setups: &Setups, whole: &Setup, group: &Members, is_first: bool) -> Result<Setup, String> {
     let replicas = || group.nodes.iter().map(|node| node.at() - whole.first_server.at());
     let members: Servers = replicas().collect();
     let voters = members.except(whole.membership.learners);
     let can_lead = |id: &usize| voters.except(whole.config.witnesses).has(*id);
     let mut leaders =
-        whole.first_candidate.filter(|_| is_followed).into_iter().chain(replicas()).filter(can_lead);
+        whole.first_candidate.filter(|_| is_first).into_iter().chain(replicas()).filter(can_lead);
     let first = leaders.next().ok_or_else(|| {
         format!(
             "no server can lead {}: at least one of its replicas must be neither a learner nor a witness",
             group.partition
         )
     })?;
-    let added = scenario.experiment().script_lines().iter().filter_map(|line| match line.verb {
-        Verb::Add(id) if is_followed && whole.algorithm.has_operations() => Some(id),
+    let added = setups.experiment().script_lines().iter().filter_map(|line| match line.verb {
+        Verb::Add(id) if is_first && whole.algorithm.has_operations() => Some(id),
         _ => None,
     });
     Ok(Setup {
         partition: group.partition,
         membership: Membership { learners: members.except(voters), ..Membership::of(voters) },
-        contacts: members.and(scenario.raft_servers(&added.collect::<Vec<_>>())),
+        contacts: members.and(setups.raft_servers(&added.collect::<Vec<_>>())),
         first_candidate: Some(first),
         ..*whole
     })

@@ -13,13 +13,13 @@ impl WorldBuilder<'_> {
     /// All steps with their times. Lines that cannot apply, for example because their node was removed, are skipped.
     pub(super) fn script(&mut self) -> Result<Vec<(u64, Step)>, String> {
         let mut steps = Vec::new();
-        for unit in self.scenario.now().off() {
+        for unit in self.setups.now().off() {
             steps.extend(self.fault_each(unit, Fault::Kill).into_iter().map(|step| (0, step)));
         }
-        let experiment = self.scenario.experiment();
+        let experiment = self.setups.experiment();
         for (number, line) in (0..).zip(experiment.script_lines()) {
             let at = number as usize;
-            if line.why_ignored(experiment, self.scenario.now()).is_none()
+            if line.why_ignored(experiment, self.setups.now()).is_none()
                 && self.plan.ignored.iter().all(|(ignored, _)| *ignored != at)
             {
                 steps.extend(
@@ -38,8 +38,8 @@ impl WorldBuilder<'_> {
 
     /// Roles are those in the first partition that clients use. `None` if the script has none.
     pub(super) fn casting(&self) -> Option<Casting> {
-        self.scenario.experiment().script_lines().iter().find(|line| line.verb.has_role())?;
-        let nodes = self.scenario.now().nodes().iter().map(|node| node.id);
+        self.setups.experiment().script_lines().iter().find(|line| line.verb.has_role())?;
+        let nodes = self.setups.now().nodes().iter().map(|node| node.id);
         let placed = self.used_partitions.first().copied().filter(|_| self.placement.is_some());
         let replicas = super::leader::members(self, placed.unwrap_or(0)).nodes;
         let is_replica = |id: &NodeId| self.node(*id).is_some_and(|at| replicas.contains(&at));
@@ -79,7 +79,7 @@ impl WorldBuilder<'_> {
         {
             return [Step::Fault(fault(id))].into();
         }
-        let nodes = self.scenario.now().nodes().iter().filter(|node| node.is_in(unit));
+        let nodes = self.setups.now().nodes().iter().filter(|node| node.is_in(unit));
         nodes.map(|node| Step::Fault(fault(node.id))).collect()
     }
 
@@ -142,8 +142,7 @@ impl WorldBuilder<'_> {
             Verb::Rebuild(id) => self.restart(*id, Order::Rebuild),
             Verb::Stop(id) => {
                 // Who has a role isn't known yet. The order only counts on the node that is then killed.
-                let nodes =
-                    self.scenario.now().nodes().iter().filter(|node| node.id == *id || verb.has_role());
+                let nodes = self.setups.now().nodes().iter().filter(|node| node.id == *id || verb.has_role());
                 let orders = nodes.flat_map(|node| self.tell(Actor::Node(node.id), Some(Order::Stop)));
                 orders.chain(fault(Fault::Kill(*id))).collect()
             }
@@ -155,10 +154,10 @@ impl WorldBuilder<'_> {
     }
 
     fn change_members(&self, order: Option<Order>, line: usize) -> Vec<Step> {
-        match self.scenario.experiment().replication() {
+        match self.setups.experiment().replication() {
             // There is no monitor, so the operator tells every node.
             Replication::Multi => {
-                let nodes = self.scenario.now().nodes().iter();
+                let nodes = self.setups.now().nodes().iter();
                 nodes.filter_map(|node| Some(Step::Order(self.node(node.id)?, order?))).collect()
             }
             Replication::Single | Replication::Raft | Replication::Paxos | Replication::Zab => {
@@ -192,7 +191,7 @@ impl WorldBuilder<'_> {
     fn promotion(&self, partition: PartitionId, to: NodeId) -> Option<Step> {
         let to = self.node(to)?;
         // Several leaders have no monitor, so the operator tells the node itself.
-        let told = if self.scenario.experiment().traits().has_leader_per_dc {
+        let told = if self.setups.experiment().traits().has_leader_per_dc {
             to
         } else {
             self.actor_at(Actor::Monitor)?

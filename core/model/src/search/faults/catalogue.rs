@@ -90,10 +90,12 @@ impl Fault {
     pub(super) fn add_to(&self, scenario: &Scenario) -> Result<Scenario, String> {
         let (key, instant) = (self.row.key, format!("{}ns", self.at_ns));
         scenario.with_edits(&match self.row.value {
-            Value::Word(word) => vec![Edit::set(key, word)],
-            Value::Instant => vec![Edit::set(key, instant)],
-            Value::Outage(downtime) => vec![Edit::set(key, instant), Edit::set(key::DOWNTIME, downtime)],
-            Value::HalfOfTheData => vec![Edit::set(key, scenario.load().size_mb.div_ceil(2))],
+            Value::Word(word) => vec![Edit::written(key, word)],
+            Value::Instant => vec![Edit::written(key, instant)],
+            Value::Outage(downtime) => {
+                vec![Edit::written(key, instant), Edit::written(key::DOWNTIME, downtime)]
+            }
+            Value::HalfOfTheData => vec![Edit::written(key, scenario.load().size_mb.div_ceil(2))],
         })
     }
 }

@@ -63,7 +63,7 @@ impl FaultQuestion {
         let settings = self.faults_by_setting()?;
         // Run a payment for as long as possible, so that a slow one doesn't count as blocked.
         let base = if self.property.is_about_payments() {
-            self.base.with_edit(&Edit::set(key::UNTIL, format!("{}ns", limit::PAYMENT_NS.end())))?
+            self.base.with_edit(&Edit::written(key::UNTIL, format!("{}ns", limit::PAYMENT_NS.end())))?
         } else {
             self.base.clone()
         };

@@ -139,7 +139,9 @@ impl Source<'_> {
             let mut lines = self.entries.iter().filter(|it| (it.key(), it.digit()) == ("rf", ""));
             lines.any(|it| [0, at + 1].contains(&it.line.setup))
         };
-        let Ok(silent) = scenario.with_edit(&Edit::set(key::STATED, value::NONE)) else { return scenario };
+        let Ok(silent) = scenario.with_edit(&Edit::written(key::STATED, value::NONE)) else {
+            return scenario;
+        };
         let (setups, stated) = (0..scenario.setup_count(), silent.clone().stating(Mention::shared(key::RF)));
         let copies = |of: &Scenario, at: usize| of.only_setup(at).unplaced_copies();
         let is_right = |of: &Scenario| {

@@ -71,8 +71,9 @@ pub(super) fn pose(rows: &[Row<'_>], analysis: &mut Analysis, remarks: &mut Rema
     }
     // A player finds the moment for a fault by dragging it along the time axis.
     let has_picture = analysis.meanings.iter().any(|(_, it)| *it == Meaning::Field(0, "picture".into()));
-    let picture = (reader.terms.budget.is_some() && !has_picture).then(|| Edit::set(key::PICTURE, "scale"));
-    let mut edits = [Edit::set(key::CHALLENGE, reader.terms.field())].into_iter().chain(picture);
+    let picture =
+        (reader.terms.budget.is_some() && !has_picture).then(|| Edit::written(key::PICTURE, "scale"));
+    let mut edits = [Edit::written(key::CHALLENGE, reader.terms.field())].into_iter().chain(picture);
     let posed = edits.try_fold(scenario.clone(), |it, edit| it.with_edit(&edit)).ok();
     let posed = posed.filter(|it| it.params().len() <= limit::ADDRESS_CHARS / 2);
     if posed.is_none() {

@@ -250,7 +250,7 @@ pub(super) fn mark(rows: &[Row<'_>], Attempt { analysis, remarks }: &mut Attempt
             .meanings
             .iter()
             .any(|meaning| matches!(meaning, Meaning::Field(_, field) if field == key::LOOSE))
-            && scenario.is_read_loosely
+            && scenario.questions().is_read_loosely
         {
             let message =
                 "The text behind this link said more than we can run, so no expectation is checked.";
@@ -267,7 +267,7 @@ pub(super) fn mark(rows: &[Row<'_>], Attempt { analysis, remarks }: &mut Attempt
     // A challenge is judged by its runs.
     if is_loose && scenario.has_expectations() && !scenario.is_challenge() {
         analysis.reading.scenario =
-            scenario.with_edit(&Edit::set(key::LOOSE, "on")).ok().or_else(|| Some(scenario.clone()));
+            scenario.with_edit(&Edit::written(key::LOOSE, "on")).ok().or_else(|| Some(scenario.clone()));
     }
 }
 

@@ -50,7 +50,7 @@ fn note_lines(scenario: &Scenario, cast: &Cast) -> Option<Vec<String>> {
         };
         cast.ids().any(|known| known == id).then(|| format!("note {}: {}", cast.text(&id), prose(words)))
     };
-    scenario.notes.iter().map(line).collect::<Option<Vec<_>>>().filter(|lines| !lines.is_empty())
+    scenario.view().notes.iter().map(line).collect::<Option<Vec<_>>>().filter(|lines| !lines.is_empty())
 }
 
 /// `setup` is the number of the setup that the field belongs to, or 0.
@@ -93,7 +93,7 @@ pub(super) fn lines(scenario: &Scenario, cast: &Cast, setup: usize, field: &str,
     let has_empty_partition = *key == key::ASSIGN && value.split('_').any(|it| !it.contains('.'));
     match (*key, system, &scenario.narration().title) {
         ("title", _, Some(title)) => vec![line("", prose(title))],
-        (key::HEADLINE, ..) if let Some(AuthorsHeadline::Words(words)) = &scenario.headline => {
+        (key::HEADLINE, ..) if let Some(AuthorsHeadline::Words(words)) = &scenario.view().headline => {
             let is_keyword = ["none", "auto"].iter().any(|keyword| words.eq_ignore_ascii_case(keyword));
             vec![line("", if is_keyword { quoted(words) } else { prose(words) })]
         }

@@ -39,7 +39,7 @@ pub fn to_text(scenario: &Scenario) -> String {
 }
 
 fn asks_for_list(scenario: &Scenario) -> bool {
-    scenario.wanted == Some(Wanted::List)
+    scenario.questions().wanted == Some(Wanted::List)
 }
 
 /// Writes a story without times. Each pair is a time in ns and its line.
@@ -103,7 +103,7 @@ impl<'a> Draft<'a> {
 
     /// The text without times, if the scenario shows none and its events are where steps would be.
     fn as_steps(&self) -> Option<String> {
-        let mut draft = (!self.scenario.shows_times).then(|| self.clone())?;
+        let mut draft = (!self.scenario.view().shows_times).then(|| self.clone())?;
         draft.settings.retain(|(_, key, _)| key != key::TIMES);
         draft.has_times = false;
         draft.means_it().then(|| draft.text())
@@ -281,7 +281,7 @@ impl<'a> Draft<'a> {
             self.scenario.expectations().iter().map(|it| format!("expect {}", expectation_words(&shown, it)));
         let expectations = (asks_for_list(self.scenario).then(|| QUESTION.into()).into_iter())
             .chain(expectations)
-            .chain(self.scenario.nevers.iter().copied().map(never_line));
+            .chain(self.scenario.questions().nevers.iter().copied().map(never_line));
         let mut settings: Vec<String> = of_setup(0).collect();
         let (head, [rules, prose]) = match &self.terms {
             Some(terms) => (

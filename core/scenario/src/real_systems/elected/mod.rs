@@ -19,7 +19,7 @@ type Fields = Vec<(&'static str, String)>;
 fn fields(fixed: &'static str, chosen: impl IntoIterator<Item = (&'static str, String)>) -> Fields {
     let fixed =
         fixed.split('&').filter_map(|field| field.split_once('=')).map(|(key, value)| (key, value.into()));
-    fixed.chain(chosen).chain([("show", "raft".into())]).collect()
+    fixed.chain(chosen).collect()
 }
 
 /// A table of three ranges, each with a group of its own.

@@ -10,7 +10,7 @@ use super::{
     value::{node_id, number, one_of, prefixed},
 };
 use crate::{
-    scenario::{Cluster, Code, LinkRule, Problem, Scenario},
+    scenario::{Cluster, Code, LinkRule, Problem, Setups},
     sim::{Latency, MeasuredTable, Peer},
     util::{ClientId, Named, NodeId, limit},
 };
@@ -55,12 +55,12 @@ const MIX: (&str, ReadLatency) = ("mix", read_mixture);
 
 /// Reads the rules of all links. If there is no rule for `all`, the previous one is kept. The other rules are sorted by endpoint.
 pub(in crate::scenario) fn read_links(
-    scenario: &mut Scenario,
+    setups: &mut Setups,
     value: &str,
     _: Strictness,
 ) -> Result<(), Problem> {
-    let rules = read_items(value, |item| read_rule(item, &scenario.now))?;
-    let links = &mut scenario.experiment.links;
+    let rules = read_items(value, |item| read_rule(item, &setups.now))?;
+    let links = &mut setups.experiment.links;
     links.truncate(1);
     for rule in rules {
         set_link(links, rule);

@@ -179,11 +179,9 @@ pub(in crate::scenario) fn read_down(
     Ok(())
 }
 
-pub(in crate::scenario) fn write_down(cluster: &Cluster) -> String {
-    if cluster.down.is_empty() {
-        return NONE.into();
-    }
-    cluster.down.ids().map(|unit| unit.to_string()).collect::<Vec<_>>().join("-")
+pub(in crate::scenario) fn write_down(units: impl Iterator<Item = Unit>) -> String {
+    let ids: Vec<String> = units.map(|unit| unit.to_string()).collect();
+    if ids.is_empty() { NONE.into() } else { ids.join("-") }
 }
 
 impl Cluster {

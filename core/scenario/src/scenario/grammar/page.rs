@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     quorum::Level,
-    scenario::{Attachment, Code, Keys, Pane, Problem, Scenario, Show},
+    scenario::{Attachment, Code, Keys, Pane, Problem, Setups, Show},
     util::{DcId, Named, Unit, limit},
 };
 use alloc::{
@@ -35,7 +35,7 @@ pub(in crate::scenario) fn read_show(value: &str) -> Result<Show, Problem> {
 
 /// Reads `quorum` or `local-quorum.d2`.
 pub(in crate::scenario) fn read_level(
-    scenario: &mut Scenario,
+    setups: &mut Setups,
     value: &str,
     _: Strictness,
 ) -> Result<(), Problem> {
@@ -49,29 +49,25 @@ pub(in crate::scenario) fn read_level(
         }
         Some(atom) => {
             let dc = DcId(prefixed(atom, 'd')?);
-            if !scenario.now.has_unit(Unit::Dc(dc)) {
+            if !setups.now.has_unit(Unit::Dc(dc)) {
                 return Err(absent(value, &dc));
             }
             Some(dc)
         }
     };
-    (scenario.level, scenario.level_dc) = (level, dc);
+    (setups.level, setups.level_dc) = (level, dc);
     Ok(())
 }
 
-pub(in crate::scenario) fn write_level(scenario: &Scenario) -> String {
-    let word = scenario.level.id();
-    match scenario.level_dc {
+pub(in crate::scenario) fn write_level((level, dc): (Level, Option<DcId>)) -> String {
+    let word = level.id();
+    match dc {
         Some(dc) => format!("{word}.{dc}"),
         None => word.into(),
     }
 }
 
-pub(in crate::scenario) fn read_file(
-    scenario: &mut Scenario,
-    value: &str,
-    _: Strictness,
-) -> Result<(), Problem> {
+pub(in crate::scenario) fn read_file(setups: &mut Setups, value: &str, _: Strictness) -> Result<(), Problem> {
     if value == NONE {
         return Ok(());
     }
@@ -85,12 +81,12 @@ pub(in crate::scenario) fn read_file(
     let (count, digest) = value.split_once('.').ok_or_else(wrong)?;
     let count = number(count, 1..=limit::KEYS)?;
     let digest = u64::from_str_radix(digest, 16).ok().filter(|_| digest.len() == 16).ok_or_else(wrong)?;
-    scenario.keys = Keys::Attached(Attachment { count, digest });
+    setups.keys = Keys::Attached(Attachment { count, digest });
     Ok(())
 }
 
-pub(in crate::scenario) fn write_file(scenario: &Scenario) -> String {
-    match &scenario.keys {
+pub(in crate::scenario) fn write_file(setups: &Setups) -> String {
+    match &setups.keys {
         Keys::Attached(attachment) => attachment.to_string(),
         Keys::Generated(_) => NONE.into(),
     }

@@ -114,8 +114,8 @@ pub(in crate::scenario) fn read_replicas(
     Ok(())
 }
 
-pub(in crate::scenario) fn write_replicas(cluster: &Cluster) -> String {
-    match &cluster.replicas {
+pub(in crate::scenario) fn write_replicas(replicas: &Replicas) -> String {
+    match replicas {
         Replicas::Each(copies) => copies.to_string(),
         Replicas::PerDc(copies) => write_map(copies, u32::to_string),
     }

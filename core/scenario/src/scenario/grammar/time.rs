@@ -8,7 +8,7 @@ use super::{
     value::{node_id, number, one_of},
 };
 use crate::{
-    scenario::{Code, Experiment, Load, Problem, Scenario},
+    scenario::{Code, Experiment, Load, Problem, Setups},
     sim::Peer,
     util::{IdMap, limit},
     workload::Arrival,
@@ -20,30 +20,30 @@ const ALL: &str = "all";
 
 /// Reads clock skews. Clocks without skew are left out.
 pub(in crate::scenario) fn read_skews(
-    scenario: &mut Scenario,
+    setups: &mut Setups,
     value: &str,
     _: Strictness,
 ) -> Result<(), Problem> {
     let whose = |atom: &str| match node_or_client(atom)? {
-        Peer::Node(id) => existing_node(atom, id, &scenario.now).map(Peer::Node),
+        Peer::Node(id) => existing_node(atom, id, &setups.now).map(Peer::Node),
         client => Ok(client),
     };
     let mut skews = read_clocks(value, whose, ("a time", "30ms"), signed_time)?;
     skews.retain(|_, ns| *ns != 0);
-    scenario.experiment.skew_ns = skews;
+    setups.experiment.skew_ns = skews;
     Ok(())
 }
 
 /// Reads clock drifts. Clocks without drift are left out.
 pub(in crate::scenario) fn read_drifts(
-    scenario: &mut Scenario,
+    setups: &mut Setups,
     value: &str,
     _: Strictness,
 ) -> Result<(), Problem> {
-    let whose = |atom: &str| existing_node(atom, node_id(atom)?, &scenario.now);
+    let whose = |atom: &str| existing_node(atom, node_id(atom)?, &setups.now);
     let mut drifts = read_clocks(value, whose, ("a number of millionths", "200"), drift)?;
     drifts.retain(|_, ppm| *ppm != 0);
-    scenario.experiment.drift_ppm = drifts;
+    setups.experiment.drift_ppm = drifts;
     Ok(())
 }
 
@@ -78,13 +78,13 @@ fn twice(value: &str, id: impl Display) -> Problem {
 
 /// Reads how long a disk flush takes: a default and per-node overrides.
 pub(in crate::scenario) fn read_disks(
-    scenario: &mut Scenario,
+    setups: &mut Setups,
     value: &str,
     _: Strictness,
 ) -> Result<(), Problem> {
-    let (all, disks) = read_durations(scenario, value)?;
-    scenario.experiment.disk_ns = all.unwrap_or(scenario.experiment.disk_ns);
-    scenario.experiment.disks = disks;
+    let (all, disks) = read_durations(setups, value)?;
+    setups.experiment.disk_ns = all.unwrap_or(setups.experiment.disk_ns);
+    setups.experiment.disks = disks;
     Ok(())
 }
 
@@ -94,13 +94,13 @@ pub(in crate::scenario) fn write_disks(experiment: &Experiment) -> String {
 
 /// Reads how long followers take to apply a log entry: a default and per-node overrides.
 pub(in crate::scenario) fn read_applies(
-    scenario: &mut Scenario,
+    setups: &mut Setups,
     value: &str,
     _: Strictness,
 ) -> Result<(), Problem> {
-    let (all, applies) = read_durations(scenario, value)?;
-    scenario.experiment.apply_ns = all.unwrap_or(scenario.experiment.apply_ns);
-    scenario.experiment.applies = applies;
+    let (all, applies) = read_durations(setups, value)?;
+    setups.experiment.apply_ns = all.unwrap_or(setups.experiment.apply_ns);
+    setups.experiment.applies = applies;
     Ok(())
 }
 
@@ -109,7 +109,7 @@ pub(in crate::scenario) fn write_applies(experiment: &Experiment) -> String {
 }
 
 /// Reads `all.1ms_n2.9ms`: an optional default duration, and per-node overrides.
-fn read_durations(scenario: &Scenario, value: &str) -> Result<(Option<u64>, IdMap<u64>), Problem> {
+fn read_durations(setups: &Setups, value: &str) -> Result<(Option<u64>, IdMap<u64>), Problem> {
     let items = read_items(value, |item| {
         let mut atoms = Atoms::of(item);
         let node = atoms.read(("a node or all", ALL), |atom| match atom {
@@ -119,7 +119,7 @@ fn read_durations(scenario: &Scenario, value: &str) -> Result<(Option<u64>, IdMa
                 let message = "must start with a node or all, such as all.5ms";
                 Err(Problem::new(Code::Node, atom, message).suggest(near))
             }
-            _ => existing_node(atom, node_id(atom)?, &scenario.now).map(Some),
+            _ => existing_node(atom, node_id(atom)?, &setups.now).map(Some),
         })?;
         let ns = atoms.read(("a time", "5ms"), any_time)?;
         atoms.end()?;
@@ -143,21 +143,21 @@ fn write_durations(all_ns: u64, of_nodes: &IdMap<u64>) -> String {
 
 /// Reads `3.100ms`: the number of retries and the wait before each. If the wait is omitted, it stays unchanged.
 pub(in crate::scenario) fn read_retry(
-    scenario: &mut Scenario,
+    setups: &mut Setups,
     value: &str,
     _: Strictness,
 ) -> Result<(), Problem> {
     let mut atoms = Atoms::of(value);
-    scenario.experiment.retries =
+    setups.experiment.retries =
         atoms.read(("a count", "3.100ms"), |atom| number(atom, 0..=limit::RETRIES))?;
     if let Some(ns) = atoms.read_next(any_time)? {
-        scenario.experiment.retry_wait_ns = ns;
+        setups.experiment.retry_wait_ns = ns;
     }
     atoms.end()
 }
 
-pub(in crate::scenario) fn write_retry(experiment: &Experiment) -> String {
-    format!("{}.{}", experiment.retries, write_time(experiment.retry_wait_ns))
+pub(in crate::scenario) fn write_retry((retries, wait_ns): (u32, u64)) -> String {
+    format!("{retries}.{}", write_time(wait_ns))
 }
 
 pub(in crate::scenario) fn read_load(value: &str) -> Result<Load, Problem> {

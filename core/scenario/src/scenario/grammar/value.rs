@@ -100,6 +100,20 @@ pub(in crate::scenario) fn text(atom: &str) -> Result<Text, Problem> {
     Text::from_escaped(atom).map_err(|error: TextError| Problem::new(Code::Text, atom, error.to_string()))
 }
 
+/// A key, or `none`.
+pub(in crate::scenario) fn optional_key(atom: &str) -> Result<Option<Text>, Problem> {
+    if atom == NONE { Ok(None) } else { text(atom).map(Some) }
+}
+
+/// A key that is called `none` gets its first letter escaped.
+pub(in crate::scenario) fn write_optional_key(key: Option<&Text>) -> String {
+    match key {
+        None => NONE.into(),
+        Some(key) if key.as_str() == NONE => "-6Eone".into(),
+        Some(key) => key.escaped(),
+    }
+}
+
 pub(in crate::scenario) fn number(value: &str, range: RangeInclusive<u32>) -> Result<u32, Problem> {
     number_u64(value, u64::from(*range.start())..=u64::from(*range.end())).map(|number| number as u32)
 }

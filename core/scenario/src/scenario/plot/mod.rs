@@ -129,7 +129,7 @@ impl PlotLine {
     }
 }
 
-impl Scenario {
+impl super::Setups {
     /// Accounts come first, then the lines with a time in its order, and then those with a moment. Flows come
     /// before the other lines of their time.
     pub fn plot(&self) -> &[PlotLine] {
@@ -143,6 +143,17 @@ impl Scenario {
             .then(|| [Pane::Commit, Pane::Moving].into_iter().find(has).unwrap_or(Pane::Load))
     }
 
+    /// The name of a member, or of a node that joins.
+    pub fn node_name(&self, id: NodeId) -> String {
+        let named = self.plot.iter().find_map(|line| match &line.action {
+            Action::Named(node, name) if *node == id && !self.now.has(id) => Some(name.as_str().into()),
+            _ => None,
+        });
+        named.unwrap_or_else(|| self.now.name(id))
+    }
+}
+
+impl Scenario {
     /// False without a plot, and while the reader looks at another view.
     pub fn shows_plot(&self) -> bool {
         self.plot_pane().is_some_and(|pane| self.shows(pane))
@@ -152,15 +163,6 @@ impl Scenario {
     pub fn plot_edit(&self, change: impl FnOnce(&mut Vec<PlotLine>)) -> Edit {
         let mut lines = self.plot.clone();
         change(&mut lines);
-        Edit::set(key::PLOT, grammar::plot::write(&lines))
-    }
-
-    /// The name of a member, or of a node that joins.
-    pub fn node_name(&self, id: NodeId) -> String {
-        let named = self.plot.iter().find_map(|line| match &line.action {
-            Action::Named(node, name) if *node == id && !self.now.has(id) => Some(name.as_str().into()),
-            _ => None,
-        });
-        named.unwrap_or_else(|| self.now.name(id))
+        Edit::written(key::PLOT, grammar::plot::write(&lines))
     }
 }

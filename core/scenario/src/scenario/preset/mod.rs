@@ -74,9 +74,6 @@ pub enum Topic {
     Moving,
 }
 
-/// The key that examples follow unless they choose another one.
-pub(super) const DEFAULT_KEY: &str = "user:42";
-
 impl Topic {
     /// All topics, in display order.
     pub const ALL: &'static [Topic] = Topic::VARIANTS;

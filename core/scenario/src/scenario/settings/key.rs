@@ -1,4 +1,5 @@
-//! The key of every setting. The rows of the table and all other code use these constants, so a misspelt key doesn't compile.
+//! The spelling of every setting in an address, for code that reads or writes an address, a text or a form. Code that needs a
+//! setting's value uses [`setting`](super::setting).
 
 use alloc::{format, string::String};
 use core::fmt::Display;
@@ -25,7 +26,7 @@ keys! {
     DO = "do", DOWN = "down", DOWNTIME = "downtime", DRIFT = "drift", DROP = "drop", EACH = "each",
     EARLY = "early", EDITS = "edits", ELECT = "elect", ELECTED_MASTER = "elected-master", ELR = "elr",
     EVICT = "evict", EXCHANGE = "exchange", EXPECT = "expect", FAIL = "fail", FANOUT = "fanout",
-    FENCE = "fence", FILE = "file", FIND = "find", FIRST = "first", FLUSH = "flush", FOLLOW = "follow",
+    FENCE = "fence", FILE = "file", FIND = "find", FIRST = "first", FIRST_GROUP = "first-group", FLUSH = "flush", FOLLOW = "follow",
     FREEZE = "freeze", FROM = "from", FSYNC = "fsync", FULL_REPAIR = "full-repair", GIVEUP = "giveup",
     GOSSIP = "gossip", GRACE = "grace", GROUPS = "groups", GUARD = "guard", HANGUP = "hangup", HASH = "hash",
     HEADLINE = "headline",

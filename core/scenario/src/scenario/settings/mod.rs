@@ -1,23 +1,28 @@
 //! All settings, in one table. Addresses, edits and the lists on the page are derived from it.
 //!
-//! To add a setting, add a field to the scenario and a constant to [`key`], copy a row of [`SETTINGS`], and change it. A row connects a field of an
-//! [`Owner`] with a [`Kind`], the type of its value. Values with a custom grammar are read and written in
+//! To add a setting, add a field to one part of the scenario and a constant to [`key`], copy a row of [`SETTINGS`], and change it. A row connects a field of an
+//! [`Owner`] with a [`Kind`](kind::Kind), which reads and writes its value. It also declares the typed key in [`setting`]. Values with a custom grammar are read and written in
 //! [`grammar`](super::grammar). The rules of protocols have their rows in `rule/`.
 
+mod field;
 pub mod key;
 mod kind;
 mod owner;
 mod rule;
 pub(super) mod selection;
+pub mod setting;
 mod table;
+mod typed;
 
+pub use field::Part;
 pub use kind::Control;
 pub use rule::{Family, Rule, RuleId, RuleTopic};
 pub use selection::SETTINGS;
+pub use typed::Key;
 
-use super::{Cluster, Problem, Scenario, Vocabulary, grammar::Strictness};
+use super::{Cluster, Problem, Scenario, Setups, Vocabulary};
 use alloc::{format, string::String};
-use kind::{Kind, Shown};
+use field::Access;
 use owner::Owner;
 
 /// One setting: a row of the settings table.
@@ -35,17 +40,7 @@ pub struct Setting {
     pub default: &'static str,
     /// The heading that the setting is listed under in the documentation.
     pub group: &'static str,
-    field: &'static dyn Field,
-}
-
-/// Reads and writes one field of the scenario as text. A variant is what follows the key: `2` in `rf2`.
-trait Field: Sync {
-    fn variants(&self) -> &'static [&'static str];
-    fn read(&self, scenario: &mut Scenario, variant: &str, text: &str) -> Result<(), Problem>;
-    /// Formats the value. Empty if the scenario lacks the cluster, mode or generated keys that the field belongs to.
-    fn write(&self, scenario: &Scenario, variant: &str) -> String;
-    fn values(&self) -> String;
-    fn control(&self) -> Control;
+    field: Access,
 }
 
 impl Setting {
@@ -54,9 +49,13 @@ impl Setting {
         Vocabulary::FULL.setting(key)
     }
 
+    pub const fn part(&self) -> Part {
+        self.field.part()
+    }
+
     /// The digit suffixes that the key may have. The first entry is always the empty string.
     pub fn variants(&self) -> &'static [&'static str] {
-        self.field.variants()
+        self.field.form().variants()
     }
 
     /// True if this setting belongs to a cluster, rather than a mode or the whole scenario.
@@ -71,11 +70,11 @@ impl Setting {
 
     /// A description of the valid values, for the documentation. Empty if [`help`](Self::help) explains them.
     pub fn values(&self) -> String {
-        self.field.values()
+        self.field.form().values()
     }
 
     pub fn control(&self) -> Control {
-        self.field.control()
+        self.field.form().control()
     }
 
     /// Formats the value for an address. Empty if the scenario lacks the cluster, mode or generated keys that the setting belongs
@@ -89,6 +88,21 @@ impl Setting {
         let read = self.field.read(scenario, variant, text);
         read.map_err(|problem| problem.for_field(&format!("{}{variant}", self.key)))
     }
+
+    /// Like [`write`](Self::write), but empty unless the setting belongs to the setups.
+    pub(crate) fn write_setups(&self, setups: &Setups, variant: &str) -> String {
+        match self.field {
+            Access::Setups(field) => field.write(setups, variant),
+            _ => String::new(),
+        }
+    }
+
+    /// Like [`read`](Self::read), but changes nothing unless the setting belongs to the setups.
+    pub(super) fn read_setups(&self, setups: &mut Setups, variant: &str, text: &str) -> Result<(), Problem> {
+        let Access::Setups(field) = self.field else { return Ok(()) };
+        let read = field.read(setups, variant, text);
+        read.map_err(|problem| problem.for_field(&format!("{}{variant}", self.key)))
+    }
 }
 
 impl Scenario {
@@ -100,92 +114,43 @@ impl Scenario {
     }
 }
 
-/// Generates a field's getter and setter: `plain!(Cluster.vnodes: Count(1..=9))`. The field is named only once, so a copied row
-/// can't read one field and write another. Write [`Plain`] by hand if the value needs a conversion.
-macro_rules! plain {
-    ([$($path:tt)+] $field:ident: $kind:expr) => {
-        plain!($($path)+.$field: $kind)
-    };
-    ($owner:ident.$($field:ident).+: $kind:expr) => {
-        &Plain {
-            kind: $kind,
-            get: |owner: &$owner| owner.$($field).+.clone(),
-            set: |owner, value| owner.$($field).+ = value,
+impl Setups {
+    /// Like [`Scenario::setting`], but empty for the settings of the questions and the view.
+    pub fn setting(&self, key: &str) -> String {
+        self.vocabulary.setting(key).map_or_default(|(setting, variant)| setting.write_setups(self, variant))
+    }
+}
+
+/// Declares the rows of the table, and the typed [`Key`] of each row that names a type.
+macro_rules! settings {
+    ($($ROWS:ident {$(
+        $KEY:ident in $Part:ident $(: $Value:ty)? {
+            names: $names:expr,
+            label: $label:literal,
+            help: $help:literal,
+            default: $default:expr,
+            group: $group:literal,
+            field: $field:expr,
+        }
+    )+})+) => {
+        $(const $ROWS: &[Setting] = &[$(Setting {
+            key: key::$KEY,
+            names: $names,
+            label: $label,
+            help: $help,
+            default: $default,
+            group: $group,
+            field: Access::$Part($field),
+        }),+];)+
+
+        pub(super) mod keys {
+            use super::*;
+
+            $($(typed_key!($KEY $(: $Value)?, $field);)+)+
         }
     };
 }
-use plain;
-
-/// An ordinary field: its kind, and how to get and set the value.
-struct Plain<T, K: Kind> {
-    kind: K,
-    get: fn(&T) -> K::Value,
-    set: fn(&mut T, K::Value),
-}
-
-impl<T: Owner, K: Kind> Field for Plain<T, K> {
-    fn variants(&self) -> &'static [&'static str] {
-        T::VARIANTS
-    }
-    fn read(&self, scenario: &mut Scenario, variant: &str, text: &str) -> Result<(), Problem> {
-        T::change(scenario, variant, text, &|owner, _| {
-            self.kind.read(text).map(|value| (self.set)(owner, value))
-        })
-    }
-    fn write(&self, scenario: &Scenario, variant: &str) -> String {
-        T::get(scenario, variant).map_or_else(String::new, |owner| self.kind.write((self.get)(owner)))
-    }
-    fn values(&self) -> String {
-        // Only the documentation needs this text, so leave it out of the wasm build.
-        if cfg!(target_arch = "wasm32") { String::new() } else { self.kind.values() }
-    }
-    fn control(&self) -> Control {
-        self.kind.control()
-    }
-}
-
-/// A field whose parser needs access to the owner, because the value may name nodes or update only part of the field. For
-/// example, `link=n1.n2.const.5ms` leaves all other links unchanged.
-struct Grammar<T> {
-    read: fn(&mut T, &str, Strictness) -> Result<(), Problem>,
-    write: fn(&T) -> String,
-}
-
-impl<T: Owner> Field for Grammar<T> {
-    fn variants(&self) -> &'static [&'static str] {
-        T::VARIANTS
-    }
-    fn read(&self, scenario: &mut Scenario, variant: &str, text: &str) -> Result<(), Problem> {
-        T::change(scenario, variant, text, &|owner, strictness| (self.read)(owner, text, strictness))
-    }
-    fn write(&self, scenario: &Scenario, variant: &str) -> String {
-        T::get(scenario, variant).map_or_else(String::new, self.write)
-    }
-    fn values(&self) -> String {
-        String::new()
-    }
-    fn control(&self) -> Control {
-        Control::Text
-    }
-}
-
-impl<F: Field> Field for Shown<F> {
-    fn variants(&self) -> &'static [&'static str] {
-        self.0.variants()
-    }
-    fn read(&self, scenario: &mut Scenario, variant: &str, text: &str) -> Result<(), Problem> {
-        self.0.read(scenario, variant, text)
-    }
-    fn write(&self, scenario: &Scenario, variant: &str) -> String {
-        self.0.write(scenario, variant)
-    }
-    fn values(&self) -> String {
-        self.0.values()
-    }
-    fn control(&self) -> Control {
-        self.1
-    }
-}
+use settings;
 
 #[cfg(test)]
 mod tests {

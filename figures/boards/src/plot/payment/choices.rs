@@ -26,7 +26,7 @@ pub(super) fn bar(scenario: &Scenario) -> Vec<BarItem> {
         .iter()
         .find(|(value, _)| *value == scenario.setting(key::COMMIT))
         .map_or("", |(_, label)| label);
-    let methods = METHODS.map(|(value, label)| Choice::new(label, [Edit::set(key::COMMIT, value)]));
+    let methods = METHODS.map(|(value, label)| Choice::new(label, [Edit::written(key::COMMIT, value)]));
     vec![
         BarItem::Kind,
         BarItem::words(" with "),
@@ -44,7 +44,7 @@ pub(super) fn suggestions(scenario: &Scenario) -> Vec<Choice> {
     );
     let others = METHODS.iter().filter(|(value, _)| *value != scenario.setting(key::COMMIT));
     let others =
-        others.map(|(value, label)| Choice::new(format!("Use {label}"), [Edit::set(key::COMMIT, value)]));
+        others.map(|(value, label)| Choice::new(format!("Use {label}"), [Edit::written(key::COMMIT, value)]));
     (!has_crash).then_some(crash).into_iter().chain(others).collect()
 }
 

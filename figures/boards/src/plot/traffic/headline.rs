@@ -220,7 +220,9 @@ pub(super) fn assumed(story: &Story) -> Vec<String> {
             format!("a copy runs at {} MB/s", options.move_mb_per_s),
         ),
         (
-            keys.contains(&Keyspace::New) && scenario.new_keys.is_none() && scenario.has_sorted_keys(),
+            keys.contains(&Keyspace::New)
+                && scenario.chosen_new_keys().is_none()
+                && scenario.has_sorted_keys(),
             "new keys are auto-increment ids".into(),
         ),
         (

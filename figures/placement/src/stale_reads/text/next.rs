@@ -23,7 +23,7 @@ pub fn next(source: LatencySource, now: Quorum) -> Vec<Choice> {
     let mut choices: Vec<_> =
         quorums.into_iter().map(|to| Choice::new(text::take(to), Edit::quorum(to))).collect();
     let model = other_model(source);
-    choices.push(Choice::new(format!("Try {}", lower(label(model))), [Edit::set(key::WARS, model.id())]));
+    choices.push(Choice::new(format!("Try {}", lower(label(model))), [Edit::written(key::WARS, model.id())]));
     choices
 }
 

@@ -16,12 +16,10 @@ const LOOK_AHEAD: u64 = 8;
 /// the effects are over. `simulate` gives the trace of each mode.
 pub fn finished(run: &Run, next: &Scenario, simulate: fn(&Scenario) -> Vec<Trace>) -> Option<Scenario> {
     let (before, after) = (run.scenario().experiment(), next.experiment());
-    if before.is_same_except_time_shown(after)
-        && (run.scenario().now(), run.scenario().raft()) == (next.now(), next.raft())
-    {
+    if before == after && (run.scenario().now(), run.scenario().raft()) == (next.now(), next.raft()) {
         return None;
     }
-    let lasting = |ns: u64| Edit::set(key::UNTIL, format!("{}ns", ns.min(limit::SIM_NS)));
+    let lasting = |ns: u64| Edit::written(key::UNTIL, format!("{}ns", ns.min(limit::SIM_NS)));
     let is_story = (before.script_lines(), before.links(), before.wan_ns())
         != (after.script_lines(), after.links(), after.wan_ns());
     let longer = (is_story && before.until_ns() == after.until_ns()).then(|| {
@@ -37,7 +35,7 @@ pub fn finished(run: &Run, next: &Scenario, simulate: fn(&Scenario) -> Vec<Trace
         (needed_ns + margin_ns / 2 > after.until_ns())
             .then(|| lasting((needed_ns + margin_ns).next_multiple_of(step_ns)))
     });
-    let to_end = (before.at_ns() == after.at_ns()).then(|| Edit::set(key::AT, "end"));
+    let to_end = (run.scenario().view().at_ns == next.view().at_ns).then(|| Edit::written(key::AT, "end"));
     let next = longer
         .flatten()
         .into_iter()

@@ -36,7 +36,7 @@ impl Setting {
     fn edit(&self, ns: u64) -> Edit {
         match self {
             Setting::Link(ends) => Edit::set_item(key::LINK, ends, format!("const.{ns}ns")),
-            Setting::Distance => Edit::set(key::WAN, format!("{ns}ns")),
+            Setting::Distance => Edit::written(key::WAN, format!("{ns}ns")),
         }
     }
 }

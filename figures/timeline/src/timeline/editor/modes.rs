@@ -14,7 +14,7 @@ fn copy(source: &Scenario, from: usize, scenario: &Scenario, to: usize) -> Vec<E
     let differing = SETTINGS.iter().filter(|setting| setting.is_of_mode()).filter_map(|setting| {
         let (value, key) =
             (source.setting(&format!("{}{}", setting.key, from + 1)), format!("{}{}", setting.key, to + 1));
-        let edit = (edited.setting(&key) != value).then(|| Edit::set(&key, value))?;
+        let edit = (edited.setting(&key) != value).then(|| Edit::written(&key, value))?;
         edited = edited.with_edit(&edit).ok()?;
         Some(edit)
     });
@@ -23,7 +23,7 @@ fn copy(source: &Scenario, from: usize, scenario: &Scenario, to: usize) -> Vec<E
 
 /// The edits behind "Keep" and "×" while an alternative is shown. They either make it the scenario, or drop it.
 pub(super) fn settle(alternative: &Alternative, is_kept: bool) -> Vec<Edit> {
-    [Edit::set(key::WHATIF, "none")].into_iter().chain(is_kept.then(|| alternative.into())).collect()
+    [Edit::written(key::WHATIF, "none")].into_iter().chain(is_kept.then(|| alternative.into())).collect()
 }
 
 /// The edits that leave only one mode.
@@ -37,13 +37,13 @@ pub fn keep(scenario: &Scenario, mode: usize) -> Vec<Edit> {
 /// The edits that leave these modes, in ascending order. Each keeps the cluster and the clients that it runs with.
 fn only(scenario: &Scenario, kept: &[usize]) -> Vec<Edit> {
     let moved = kept.iter().enumerate().flat_map(|(to, from)| copy(scenario, *from, scenario, to));
-    let mut edits: Vec<Edit> = moved.chain([Edit::set(key::MODES, kept.len())]).collect();
+    let mut edits: Vec<Edit> = moved.chain([Edit::written(key::MODES, kept.len())]).collect();
     edits.extend([key::LABELS, key::EXPECT].into_iter().filter_map(|key| renumbered(scenario, key, kept)));
     edits.extend((scenario.has_other_cluster(1) && kept != [0, 1]).then_some(Edit::Compare(None)));
     let Ok(mut edited) = scenario.with_edits(&edits) else { return edits };
     let first = scenario.only_mode(kept[0]);
     for key in scenario.shared_settings().map(|setting| setting.key).chain(["show"]) {
-        let edit = Edit::set(key, first.setting(key));
+        let edit = Edit::written(key, first.setting(key));
         if edited.setting(key) != first.setting(key)
             && let Ok(next) = edited.with_edit(&edit)
         {
@@ -54,7 +54,7 @@ fn only(scenario: &Scenario, kept: &[usize]) -> Vec<Edit> {
     let own = (1..).zip(&kept[1..]).fold(edited.clone(), |all, (to, from)| {
         all.with_setup(to, &scenario.only_mode(*from), scenario.has_other_cluster(*from))
     });
-    edits.extend((own != edited).then(|| Edit::set(key::OWN, own.setting(key::OWN))));
+    edits.extend((own != edited).then(|| Edit::written(key::OWN, own.setting(key::OWN))));
     edits
 }
 
@@ -68,7 +68,7 @@ fn renumbered(scenario: &Scenario, key: &str, kept: &[usize]) -> Option<Edit> {
         _ => Some(item.into()),
     };
     let new = old.split('_').filter_map(item).reduce(|all, item| all + "_" + &item);
-    Some(new.unwrap_or_else(|| "none".into())).filter(|new| *new != old).map(|new| Edit::set(key, new))
+    Some(new.unwrap_or_else(|| "none".into())).filter(|new| *new != old).map(|new| Edit::written(key, new))
 }
 
 pub fn remove(scenario: &Scenario, mode: usize) -> Vec<Edit> {
@@ -78,7 +78,7 @@ pub fn remove(scenario: &Scenario, mode: usize) -> Vec<Edit> {
         return [("rival", "off")]
             .into_iter()
             .chain(semi_synchronous)
-            .map(|(key, value)| Edit::set(key, value))
+            .map(|(key, value)| Edit::written(key, value))
             .collect();
     }
     let others: Vec<usize> = (0..scenario.modes().len()).filter(|other| *other != mode).collect();
@@ -97,7 +97,7 @@ pub(in crate::timeline) fn comparing(scenario: &Scenario) -> Comparing {
     let count = example.modes().len();
     let is_same_kind = example.experiment().traits() == scenario.experiment().traits()
         && example.modes()[0] == scenario.modes()[0];
-    let more = Edit::set(key::MODES, count);
+    let more = Edit::written(key::MODES, count);
     match scenario.with_edit(&more) {
         Ok(wider) if count > 1 && is_same_kind => Comparing::Start(
             [more]
@@ -119,11 +119,12 @@ pub fn resized(scenario: &Scenario, count: usize) -> Vec<Edit> {
     let is_new = |counts: &(u32, u32)| !now.iter().any(|mode| (mode.quorum.w, mode.quorum.r) == *counts);
     let mut counts =
         [(copies / 2 + 1, copies / 2 + 1), (1, 1), (copies, 1), (1, copies)].into_iter().filter(is_new);
-    let mut edits = vec![Edit::set(key::MODES, count)];
+    let mut edits = vec![Edit::written(key::MODES, count)];
     for mode in now.len() + 1..=count {
-        edits.extend(acks.next().map(|(_, ack)| Edit::set(&key::of(key::ACK, mode), ack)));
+        edits.extend(acks.next().map(|(_, ack)| Edit::written(&key::of(key::ACK, mode), ack)));
         if let Some((w, r)) = counts.next() {
-            edits.extend([Edit::set(&key::of(key::W, mode), w), Edit::set(&key::of(key::R, mode), r)]);
+            edits
+                .extend([Edit::written(&key::of(key::W, mode), w), Edit::written(&key::of(key::R, mode), r)]);
         }
     }
     edits

@@ -77,8 +77,10 @@ pub(in crate::timeline) fn suggestions(playback: &Playback, at_ns: u64) -> Vec<C
 fn repair_first(playback: &Playback) -> Option<Choice> {
     let [lane] = &playback.lanes()[..] else { return None };
     lane.spans.requests.iter().find_map(|(op, _)| lane.evidence().stale_copy(op))?;
-    let (scenario, edits) =
-        (playback.run().scenario(), [Edit::set(key::REPAIR, "merkle"), Edit::set(key::SWEEP, "20ms")]);
+    let (scenario, edits) = (
+        playback.run().scenario(),
+        [Edit::written(key::REPAIR, "merkle"), Edit::written(key::SWEEP, "20ms")],
+    );
     let is_new = scenario.with_edits(&edits).is_ok_and(|edited| edited.modes() != scenario.modes());
     is_new.then(|| Choice::new(format!("Repair replicas every {}", span(20 * MS)), edits))
 }
@@ -88,7 +90,7 @@ fn reader_in_oregon(playback: &Playback) -> Option<Choice> {
     let example = (!playback.is_edited()).then(|| playback.run().scenario().preset().id)?;
     let fields = READER_IN_OREGON.strip_prefix("v=2&s=")?.strip_prefix(example)?.strip_prefix('&')?;
     let edits = fields.split('&').filter_map(|field| field.split_once('='));
-    let edits: Vec<Edit> = edits.map(|(key, value)| Edit::set(key, value)).collect();
+    let edits: Vec<Edit> = edits.map(|(key, value)| Edit::written(key, value)).collect();
     Some(Choice::new("Read in Oregon", edits))
 }
 

@@ -53,7 +53,7 @@ impl Order<'_> {
     fn subject(&self) -> Subject {
         let looks = [("at", "end"), ("theme", "auto"), ("text", "normal")];
         let plain = looks.into_iter().fold(self.scenario.clone(), |it, (key, value)| {
-            it.with_edit(&Edit::set(key, value)).unwrap_or(it)
+            it.with_edit(&Edit::written(key, value)).unwrap_or(it)
         });
         (plain, self.lane)
     }
@@ -119,8 +119,8 @@ impl Reel {
     /// An example's own instant belongs to its diagram. Like the end of the run, it opens on the fact.
     fn open(&mut self, at_ns: u64) {
         let scenario = &self.subject.0;
-        self.is_opening = at_ns >= scenario.experiment().until_ns()
-            || Some(at_ns) == scenario.example().experiment().at_ns();
+        self.is_opening =
+            at_ns >= scenario.experiment().until_ns() || Some(at_ns) == scenario.example().view().at_ns;
         // A challenge without a move yet has no fact to show, and its player needs a moment at which a fault still matters.
         let is_unplayed = scenario.is_challenge() && scenario.setting(key::START) == "none";
         self.playhead = match (self.is_opening, is_unplayed) {

@@ -229,7 +229,7 @@ pub(in crate::notation::read) fn hide_times(rows: &[Row<'_>], analysis: &mut Ana
         && !rows.iter().any(has_time)
         && !has_chosen
         && !scenario.is_challenge()
-        && let Ok(hidden) = scenario.with_edit(&Edit::set(key::TIMES, "off"))
+        && let Ok(hidden) = scenario.with_edit(&Edit::written(key::TIMES, "off"))
     {
         *scenario = hidden;
     }

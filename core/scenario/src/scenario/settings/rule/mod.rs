@@ -51,7 +51,8 @@ pub struct Rule {
 macro_rules! rules {
     ($($ROWS:ident: $family:ident, $group:literal, in $path:tt of $protocol:ident::Rules {$(
         $id:ident($field:ident) {
-            key: $key:path,
+            key: $KEY:ident,
+            value: $Value:ty,
             names: $names:expr,
             label: $label:literal,
             help: $help:literal,
@@ -72,7 +73,7 @@ macro_rules! rules {
             /// All rules, in the order of [`RuleId`].
             pub const ALL: &[Rule] = &[$($(Rule {
                 id: RuleId::$id,
-                key: $key,
+                key: key::$KEY,
                 family: Family::$family,
                 control: $control,
                 affects_writes: $affects_writes,
@@ -81,21 +82,27 @@ macro_rules! rules {
         }
 
         $(pub(in crate::scenario::settings) const $ROWS: &[Setting] = &[$(Setting {
-            key: $key,
+            key: key::$KEY,
             names: $names,
             label: $label,
             help: $help,
             default: $default,
             group: $group,
-            field: plain!($path $field: $kind),
+            field: Access::Setups(plain!($path $field: $kind)),
         }),+];)+
+
+        pub(in crate::scenario::settings) mod keys {
+            use super::*;
+
+            $($(typed_key!($KEY: $Value, plain!($path $field: $kind));)+)+
+        }
 
         // If this fails to compile, a field of `Rules` lacks its row.
         $(const _: fn($protocol::Rules) -> $protocol::Rules = |rules| $protocol::Rules { $($field: rules.$field),+ };)+
     };
 }
 
-mod table;
+pub(super) mod table;
 
 use strum::VariantArray;
 pub use table::RuleId;

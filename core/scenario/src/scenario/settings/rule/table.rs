@@ -11,16 +11,17 @@ use super::{
     },
 };
 use crate::{
+    failure_detector::Detector,
     protocol::{leader_follower, leaderless, multi_leader, raft as raft_protocol},
     quorum::Level,
     scenario::{
-        Mode, Scenario,
+        Mode, Setups,
         grammar::{quorum, raft, rule, unit},
         key,
         settings::{
-            Plain, Setting,
+            Key, Setting,
+            field::{Access, Plain, plain, typed_key},
             kind::{Auto, Choices, Control, Count, Custom, Duration, Listed, Or, Shown, Switch, Word},
-            plain,
         },
     },
     util::limit,
@@ -45,7 +46,8 @@ const READ_LEVELS: Choices = WRITE_LEVELS.split_at(1).1;
 rules! {
     LEADER: Leader, "With a leader", in [Mode.leader] of leader_follower::Rules {
         Ack(ack) {
-            key: key::ACK,
+            key: ACK,
+            value: leader_follower::Ack,
             names: &["acknowledge", "acknowledgement"],
             label: "Confirm a write when it is",
             help: "When the leader tells the client that a write succeeded. You can list the followers that count: `any.1.n2-n3` waits for one of them, `first.1.n2-n3` for the first one that is connected, and `remote-apply.first.1.n2-n3` until that one has applied the write.",
@@ -62,7 +64,8 @@ rules! {
             remedy: &[(Leader, 1)],
         }
         Lag(lag_ns) {
-            key: key::LAG,
+            key: LAG,
+            value: u64,
             names: &["in-sync lag"],
             label: "In-sync replicas may lag for",
             help: "With it, the leader keeps a list of in-sync replicas, as Kafka does (`replica.lag.time.max.ms`). A follower that hasn’t caught up for this long leaves the list. With `elect=safe` and `elr=off`, it then can’t become the leader. `auto` is 30 s with `ack=in-sync`, and otherwise no list. With a list, `giveup`, `minrep`, `rejoin`, `concern` and `fence` have no effect.",
@@ -75,7 +78,8 @@ rules! {
             remedy: &[],
         }
         EligibleReplicas(has_eligible_replicas) {
-            key: key::ELR,
+            key: ELR,
+            value: bool,
             names: &["eligible leaders"],
             label: "Eligible leader replicas",
             help: "With `on`, as in Kafka 4.1, a replica that is no longer in sync may still lead if it has every acknowledged write. Only with in-sync replicas.",
@@ -88,7 +92,8 @@ rules! {
             remedy: &[],
         }
         StrictMinimum(has_strict_minimum) {
-            key: key::HIDE,
+            key: HIDE,
+            value: bool,
             names: &["hide unsynced writes"],
             label: "With too few replicas in sync",
             help: "With `on`, as since Kafka 3.7, reads see no new writes while fewer than `isr` replicas are in sync, and `isr` is capped at their total.",
@@ -101,7 +106,8 @@ rules! {
             remedy: &[],
         }
         GiveUp(give_up_ns) {
-            key: key::GIVEUP,
+            key: GIVEUP,
+            value: Option<u64>,
             names: &["stop waiting after"],
             label: "Stop waiting for followers after",
             help: "How long a write may wait for them. Then the leader confirms writes alone, until the followers have caught up.",
@@ -114,7 +120,8 @@ rules! {
             remedy: &[],
         }
         GiveUpEach(gives_up_each) {
-            key: key::EACH,
+            key: EACH,
+            value: bool,
             names: &["wait again"],
             label: "After that time",
             help: "What the leader does if a write has waited for too long. With `off`, it stops waiting for followers altogether, as in MySQL. With `on`, it confirms only that write, and the next one waits again, as with `WAIT` in Redis.",
@@ -127,7 +134,8 @@ rules! {
             remedy: &[],
         }
         Drop(drop_ns) {
-            key: key::DROP,
+            key: DROP,
+            value: Option<u64>,
             names: &["drop followers every"],
             label: "Drop absent followers every",
             help: "If too few are left, writes still wait, and nobody is promoted until enough have caught up. Needs `judge=monitor` and `elect=safe`, without `giveup` or `each`.",
@@ -140,7 +148,8 @@ rules! {
             remedy: &[],
         }
         MinFollowers(min_followers) {
-            key: key::MINREP,
+            key: MINREP,
+            value: Option<leader_follower::MinFollowers>,
             names: &["writes need"],
             label: "Writes need",
             help: "How many followers must be connected. Otherwise the leader refuses writes. `1.10s` needs one that has reported its log within 10 seconds, like `min-replicas-to-write` and `min-replicas-max-lag` in Redis. Followers report with every heartbeat.",
@@ -157,7 +166,8 @@ rules! {
             remedy: &[],
         }
         Log(log) {
-            key: key::LOG,
+            key: LOG,
+            value: leader_follower::LogKind,
             names: &["log format"],
             label: "Send to followers",
             help: "What the leader’s log contains.",
@@ -171,7 +181,8 @@ rules! {
             remedy: &[],
         }
         Store(store) {
-            key: key::STORE,
+            key: STORE,
+            value: leader_follower::Store,
             names: &["storage"],
             label: "Replicas keep data",
             help: "With `disk`, followers get a write once it is on the leader’s disk, unless there are in-sync replicas. With `system`, they get it at once, and the operating system writes it to disk later. With `memory`, a node that restarts has lost everything.",
@@ -184,7 +195,8 @@ rules! {
             remedy: &[(Leader, 8)],
         }
         Reads(reads) {
-            key: key::READS,
+            key: READS,
+            value: leader_follower::Reads,
             names: &["read from"],
             label: "Read from",
             help: "Which replica answers a read.",
@@ -202,7 +214,8 @@ rules! {
             remedy: &[(Leader, 4)],
         }
         Detect(detect) {
-            key: key::DETECT,
+            key: DETECT,
+            value: Detector,
             names: &["failure detection"],
             label: "Failover starts",
             help: "When the monitor believes that the leader has failed, and promotes a follower.",
@@ -218,7 +231,8 @@ rules! {
             remedy: &[],
         }
         Judge(judge) {
-            key: key::JUDGE,
+            key: JUDGE,
+            value: leader_follower::Judge,
             names: &["failure judged by"],
             label: "The leader has failed if",
             help: "Who has to lose contact with it. With `monitor`, a lease comes from the monitor, and a leader that gives up on its followers can’t be replaced until they have caught up (if `elect=safe`).",
@@ -235,7 +249,8 @@ rules! {
             remedy: &[(Leader, 6)],
         }
         Fence(fence) {
-            key: key::FENCE,
+            key: FENCE,
+            value: leader_follower::Fence,
             names: &["fencing"],
             label: "Fencing",
             help: "What stops an old leader from accepting writes after it was replaced. The failover doesn’t wait for a lease to end, so a lease must be shorter than the time to detect a failure.",
@@ -249,7 +264,8 @@ rules! {
             remedy: &[(Leader, 3)],
         }
         Elect(elect) {
-            key: key::ELECT,
+            key: ELECT,
+            value: leader_follower::Elect,
             names: &["next leader"],
             label: "Next leader",
             help: "Which follower is promoted. With in-sync replicas, it is one of them. If none is running, `safe` waits for one, and the others promote any replica that runs (an unclean election). Even `safe` can lose a write that waited for no follower.",
@@ -267,7 +283,8 @@ rules! {
             remedy: &[(Leader, 2)],
         }
         Rejoin(rejoin) {
-            key: key::REJOIN,
+            key: REJOIN,
+            value: leader_follower::Rejoin,
             names: &["old leader"],
             label: "An old leader that comes back",
             help: "What a node does with writes that the new leader never got. `heal` discards them. `out` can’t follow the new leader until it is rebuilt (`rebuild.n1` in the script), as in PostgreSQL. `keep` follows it, but still has their data, as in MySQL.",
@@ -281,7 +298,8 @@ rules! {
             remedy: &[(Leader, 7)],
         }
         Flush(flush_ns) {
-            key: key::FLUSH,
+            key: FLUSH,
+            value: u64,
             names: &["leader flush interval"],
             label: "Write the leader’s log to disk",
             help: "How often. With 0, each write goes there at once. A power failure loses later writes. With `store=disk` and no in-sync replicas, so does a crash of the database.",
@@ -295,7 +313,8 @@ rules! {
             remedy: &[],
         }
         VisibleEarly(is_visible_early) {
-            key: key::EARLY,
+            key: EARLY,
+            value: bool,
             names: &["early reads"],
             label: "Reads see a write",
             help: "With `on`, reads at the leader don’t wait until enough followers have it. They may return a value that is lost later.",
@@ -308,7 +327,8 @@ rules! {
             remedy: &[(Leader, 9)],
         }
         Concern(concern) {
-            key: key::CONCERN,
+            key: CONCERN,
+            value: leader_follower::ReadConcern,
             names: &["reads return"],
             label: "Reads return",
             help: "Which data a read may return. With `linearizable`, the leader first asks a majority whether it still leads. These are MongoDB’s read concerns. A failover can still lose a write that no majority confirmed.",
@@ -322,7 +342,8 @@ rules! {
             remedy: &[(Leader, 5)],
         }
         Causal(is_causal) {
-            key: key::CAUSAL,
+            key: CAUSAL,
+            value: bool,
             names: &["causal reads"],
             label: "Reads wait for the client’s own data",
             help: "With `on`, a replica answers a read only once it has everything that the client has read or written before. That includes what those writes depended on in other partitions.",
@@ -333,7 +354,8 @@ rules! {
             remedy: &[],
         }
         Ship(ship_ns) {
-            key: key::SHIP,
+            key: SHIP,
+            value: u64,
             names: &["ship interval"],
             label: "Send changes to followers",
             help: "How often the leader sends new log entries. With 0, it sends them at once.",
@@ -347,7 +369,8 @@ rules! {
             remedy: &[],
         }
         Keep(keep) {
-            key: key::KEEP,
+            key: KEEP,
+            value: u32,
             names: &["log entries kept"],
             label: "Log entries kept",
             help: "How many the leader keeps for followers that lag behind. If a follower needs older ones, it gets a full copy. A Raft node takes a snapshot after this many.",
@@ -358,7 +381,8 @@ rules! {
             remedy: &[],
         }
         Silence(silence_ns) {
-            key: key::SILENCE,
+            key: SILENCE,
+            value: u64,
             names: &["connection timeout"],
             label: "Connection is lost after",
             help: "How long a follower may be silent. After that, the leader no longer waits for it if it lists its followers (`ack=first.1.n2-n3`). If only a process ends, its connection closes at once.",
@@ -371,7 +395,8 @@ rules! {
             remedy: &[],
         }
         Beat(beat_ns) {
-            key: key::BEAT,
+            key: BEAT,
+            value: u64,
             names: &["heartbeat", "heartbeat interval"],
             label: "Heartbeat interval",
             help: "How often nodes tell the monitor that they are alive, or a Raft leader tells its followers.",
@@ -385,7 +410,8 @@ rules! {
             remedy: &[],
         }
         Answer(answer_ns) {
-            key: key::ANSWER,
+            key: ANSWER,
+            value: u64,
             names: &["failover wait"],
             label: "Failover waits for answers",
             help: "How long the monitor waits for followers that don’t answer. `auto` is the timeout of `detect`, or else three heartbeats.",
@@ -398,7 +424,8 @@ rules! {
             remedy: &[],
         }
         Idempotent(is_idempotent) {
-            key: key::ONCE,
+            key: ONCE,
+            value: bool,
             names: &["deduplicate retries"],
             label: "A retried write",
             help: "Whether the leader recognizes a write that it already has, so that it takes effect only once.",
@@ -411,7 +438,8 @@ rules! {
             remedy: &[(Leader, 10), (Raft, 5)],
         }
         KeepOrder(keeps_order) {
-            key: key::ORDER,
+            key: ORDER,
+            value: bool,
             names: &["ordered writes"],
             label: "Writes of one client",
             help: "Whether the leader refuses a write that has overtaken an earlier one, as in Kafka. Only if clients retry.",
@@ -424,7 +452,8 @@ rules! {
             remedy: &[],
         }
         Closed(notices_kill) {
-            key: key::CLOSED,
+            key: CLOSED,
+            value: bool,
             names: &["leader notices kills"],
             label: "A killed process is noticed",
             help: "A killed process closes its connections. With `on`, as in Elasticsearch, it leaves the in-sync replicas at once.",
@@ -437,7 +466,8 @@ rules! {
             remedy: &[],
         }
         Pipeline(pipeline) {
-            key: key::PIPE,
+            key: PIPE,
+            value: Option<u32>,
             names: &["pipeline"],
             label: "Write pipeline",
             help: "The number of nodes that pass each write along a chain, as in HDFS. Without a ring, only the partition’s replicas take part. Only the first client writes, and it waits for all of them. Of the other rules, only `replace`, `store`, `flush`, `beat` and the timeout of `detect` count then.",
@@ -450,7 +480,8 @@ rules! {
             remedy: &[],
         }
         Replace(replace) {
-            key: key::REPLACE,
+            key: REPLACE,
+            value: leader_follower::Replace,
             names: &["pipeline replacement"],
             label: "A failed node of the pipeline",
             help: "Whether the client replaces it. With `required`, the client stops writing if it finds no other node. Only with `pipe`.",
@@ -465,7 +496,8 @@ rules! {
     }
     LEADERLESS: Leaderless, "Without a leader", in [Mode.quorum] of leaderless::Rules {
         WriteLevel(write_level) {
-            key: key::WL,
+            key: WL,
+            value: Option<Level>,
             names: &["write level", "write consistency", "write consistency level"],
             label: "Write level",
             help: "The consistency level of writes. Without it, simulations use `w`, and racks use `level`.",
@@ -476,7 +508,8 @@ rules! {
             remedy: &[],
         }
         ReadLevel(read_level) {
-            key: key::RL,
+            key: RL,
+            value: Option<Level>,
             names: &["read level", "read consistency", "read consistency level"],
             label: "Read level",
             help: "The consistency level of reads. Without it, simulations use `r`, and racks use `level`.",
@@ -487,7 +520,8 @@ rules! {
             remedy: &[],
         }
         W(w) {
-            key: key::W,
+            key: W,
+            value: u32,
             names: &["write quorum"],
             label: "Write quorum (W)",
             help: "How many replicas must confirm a write before the client gets its “ok”.",
@@ -498,7 +532,8 @@ rules! {
             remedy: &[(Leaderless, 1)],
         }
         R(r) {
-            key: key::R,
+            key: R,
+            value: u32,
             names: &["read quorum"],
             label: "Read quorum (R)",
             help: "How many replicas must answer before the client gets the value.",
@@ -509,7 +544,8 @@ rules! {
             remedy: &[(Leaderless, 2)],
         }
         PrimaryW(primary_w) {
-            key: key::PW,
+            key: PW,
+            value: u32,
             names: &["primary writes"],
             label: "Confirmed by replicas (PW)",
             help: "With a sloppy quorum, how many confirmations of a write must come from replicas themselves. Riak calls it `pw`.",
@@ -520,7 +556,8 @@ rules! {
             remedy: &[],
         }
         PrimaryR(primary_r) {
-            key: key::PR,
+            key: PR,
+            value: u32,
             names: &["primary reads"],
             label: "Answered by replicas (PR)",
             help: "With a sloppy quorum, how many answers to a read must come from replicas themselves. Riak calls it `pr`.",
@@ -531,7 +568,8 @@ rules! {
             remedy: &[],
         }
         Ask(ask) {
-            key: key::ASK,
+            key: ASK,
+            value: leaderless::Ask,
             names: &["reads ask"],
             label: "Reads ask",
             help: "All replicas for the value, or just enough replicas: one for the value, the others for a short digest.",
@@ -545,7 +583,8 @@ rules! {
             remedy: &[(Leaderless, 8)],
         }
         Speculate(speculate) {
-            key: key::SPEC,
+            key: SPEC,
+            value: leaderless::Speculate,
             names: &["speculative reads"],
             label: "Slow reads ask one more replica",
             help: "For reads that ask as few replicas as possible (`ask=digest`). A read is slow after a time, or when it takes longer than a percentile of past reads, such as `p99` or `p999`. Cassandra calls it `speculative_retry`.",
@@ -559,7 +598,8 @@ rules! {
             remedy: &[],
         }
         Coordinate(coordinate) {
-            key: key::COORD,
+            key: COORD,
+            value: leaderless::Coordinate,
             names: &["coordinator"],
             label: "Coordinator",
             help: "Who passes a request on to the replicas.",
@@ -573,7 +613,8 @@ rules! {
             remedy: &[],
         }
         Conflict(conflict) {
-            key: key::CONFLICT,
+            key: CONFLICT,
+            value: leaderless::Conflict,
             names: &["conflict resolution", "conflicts", "rule for conflicts"],
             label: "Conflicts are resolved by",
             help: "What happens if two clients write the same key at the same time. All rules after `merge` need several leaders.",
@@ -590,7 +631,8 @@ rules! {
             remedy: &[(Leaderless, 5), (MultiLeader, 1)],
         }
         Stamp(stamp) {
-            key: key::STAMP,
+            key: STAMP,
+            value: leaderless::Stamp,
             names: &["timestamps from"],
             label: "Timestamps come from",
             help: "Whose clock gives a write its timestamp, if the later timestamp wins. Cassandra’s drivers use the client’s.",
@@ -604,7 +646,8 @@ rules! {
             remedy: &[(Leaderless, 6)],
         }
         Repair(repair) {
-            key: key::REPAIR,
+            key: REPAIR,
+            value: leaderless::Repair,
             names: &["repair"],
             label: "Repair",
             help: "How replicas get writes that they missed: `read` (after the answer), `block` (before it), `hint` and `merkle`, joined by `-`.",
@@ -620,7 +663,8 @@ rules! {
             remedy: &[(Leaderless, 3)],
         }
         Sloppy(is_sloppy) {
-            key: key::SLOPPY,
+            key: SLOPPY,
+            value: bool,
             names: &["sloppy quorum"],
             label: "Sloppy quorum",
             help: "Lets other nodes confirm a write for replicas that are down.",
@@ -633,7 +677,8 @@ rules! {
             remedy: &[(Leaderless, 4)],
         }
         ShareStandIns(shares_stand_ins) {
-            key: key::SHARE,
+            key: SHARE,
+            value: bool,
             names: &["shared stand-ins"],
             label: "Stand-ins",
             help: "Which nodes may confirm a write for replicas that are down. With `on`, also a node that has a replica, and one node for several. Riak does that if too few nodes are left.",
@@ -646,7 +691,8 @@ rules! {
             remedy: &[],
         }
         Hints(hints) {
-            key: key::HINT,
+            key: HINT,
+            value: leaderless::Hints,
             names: &["hint window"],
             label: "Keep hints for",
             help: "How long a node may be down before others stop keeping its writes. Also how many per node, and how often they are sent: `3h.10000.1s`.",
@@ -659,7 +705,8 @@ rules! {
             remedy: &[],
         }
         ClientHints(clients_leave_hints) {
-            key: key::CHINT,
+            key: CHINT,
+            value: bool,
             names: &["client hints"],
             label: "Clients leave hints",
             help: "If the client is the coordinator, it can ask a node to keep a write for a replica that is down, as in Voldemort.",
@@ -672,7 +719,8 @@ rules! {
             remedy: &[],
         }
         Grace(grace_ns) {
-            key: key::GRACE,
+            key: GRACE,
+            value: u64,
             names: &["tombstone lifetime"],
             label: "Remember deletions for",
             help: "If a replica misses a deletion for longer than this, it can bring the value back.",
@@ -685,7 +733,8 @@ rules! {
             remedy: &[],
         }
         Sweep(sweep_ns) {
-            key: key::SWEEP,
+            key: SWEEP,
+            value: u64,
             names: &["hash tree interval", "anti-entropy interval"],
             label: "Compare hash trees every",
             help: "How often a node compares its data with another one, using Merkle trees.",
@@ -698,7 +747,8 @@ rules! {
             remedy: &[],
         }
         Gossip(gossip) {
-            key: key::GOSSIP,
+            key: GOSSIP,
+            value: Option<leaderless::Gossip>,
             names: &["gossip"],
             label: "Gossip",
             help: "How often nodes exchange heartbeats. A silent node counts as down from phi 8 on, or from another threshold: `1s.12`. Without gossip, nodes notice missing answers.",
@@ -711,7 +761,8 @@ rules! {
             remedy: &[],
         }
         HangUp(notices_kill) {
-            key: key::HANGUP,
+            key: HANGUP,
+            value: bool,
             names: &["nodes notice kills"],
             label: "Nodes notice a killed process",
             help: "A killed process closes its connections. With `on`, as in Riak, the other nodes then know at once that it is down. A power failure closes nothing.",
@@ -724,7 +775,8 @@ rules! {
             remedy: &[],
         }
         Wait(wait_ns) {
-            key: key::WAIT,
+            key: WAIT,
+            value: u64,
             names: &["coordinator timeout"],
             label: "Coordinator timeout",
             help: "How long a coordinator waits for replicas before it reports a failure.",
@@ -737,7 +789,8 @@ rules! {
             remedy: &[],
         }
         ReadWait(read_wait_ns) {
-            key: key::RWAIT,
+            key: RWAIT,
+            value: u64,
             names: &["coordinator read timeout"],
             label: "Coordinator timeout for reads",
             help: "How long a coordinator waits for replicas when it reads.",
@@ -750,7 +803,8 @@ rules! {
             remedy: &[],
         }
         Durable(is_durable) {
-            key: key::FSYNC,
+            key: FSYNC,
+            value: bool,
             names: &["confirm from disk"],
             label: "Confirm writes from",
             help: "Whether a replica saves a write to disk before it confirms it.",
@@ -763,7 +817,8 @@ rules! {
             remedy: &[(Leaderless, 7)],
         }
         Sync(sync_ns) {
-            key: key::SYNC,
+            key: SYNC,
+            value: u64,
             names: &["replica flush interval"],
             label: "Write each log to disk",
             help: "How often a replica does it. With 0, each write goes there at once. Writes wait for it, unless `fsync=off`. Then a power failure loses the latest ones, as in Cassandra with its 10 s.",
@@ -779,7 +834,8 @@ rules! {
     }
     MULTI_LEADER: MultiLeader, "Several leaders", in [Mode.multi] of multi_leader::Rules {
         Topology(topology) {
-            key: key::TOPOLOGY,
+            key: TOPOLOGY,
+            value: multi_leader::Topology,
             names: &["topology"],
             label: "Leaders send changes",
             help: "Which leaders talk to each other. Each passes on the changes that it gets.",
@@ -793,7 +849,8 @@ rules! {
             remedy: &[(MultiLeader, 3)],
         }
         Exchange(exchange_ns) {
-            key: key::EXCHANGE,
+            key: EXCHANGE,
+            value: u64,
             names: &["exchange interval"],
             label: "Leaders sync",
             help: "How often a leader sends its changes to other leaders. With 0, it sends them at once.",
@@ -808,7 +865,8 @@ rules! {
             remedy: &[],
         }
         Clock(clock) {
-            key: key::CLOCK,
+            key: CLOCK,
+            value: multi_leader::Clock,
             names: &["timestamps"],
             label: "Timestamps",
             help: "How a leader stamps a write. If two timestamps are equal, the node with the higher number wins.",
@@ -824,7 +882,8 @@ rules! {
             remedy: &[(MultiLeader, 2)],
         }
         Overwrite(overwrite) {
-            key: key::OVERWRITE,
+            key: OVERWRITE,
+            value: multi_leader::Overwrite,
             names: &["overwrite"],
             label: "A write replaces a value it has seen",
             help: "Under last write wins, whether a write can lose to the very value that it was meant to replace.",
@@ -838,7 +897,8 @@ rules! {
             remedy: &[(MultiLeader, 4)],
         }
         Deletes(deletes) {
-            key: key::DELETES,
+            key: DELETES,
+            value: multi_leader::Deletes,
             names: &["deletions"],
             label: "In a conflict, a deletion",
             help: "For rules that choose one write by its timestamp. `lose` implies `overwrite=always`. `win` also works without a rule.",
@@ -852,7 +912,8 @@ rules! {
             remedy: &[],
         }
         Strict(is_strict) {
-            key: key::STRICT,
+            key: STRICT,
+            value: bool,
             names: &["strict rows"],
             label: "A duplicate or missing row",
             help: "With `on`, as in MySQL, a leader stops replicating if another one inserts a key that it has, or changes a key that it lacks.",
@@ -865,7 +926,8 @@ rules! {
             remedy: &[],
         }
         InterleaveIds(interleaves_ids) {
-            key: key::OFFSET,
+            key: OFFSET,
+            value: bool,
             names: &["separate ids"],
             label: "Auto-increment ids",
             help: "With `on`, each data centre has ids of its own, such as odd and even ones.",
@@ -878,9 +940,10 @@ rules! {
             remedy: &[],
         }
     }
-    RAFT: Raft, "Raft", in [Scenario.raft.rules] of raft_protocol::Rules {
+    RAFT: Raft, "Raft", in [Setups.raft.rules] of raft_protocol::Rules {
         ElectionTimeout(timeout_ns) {
-            key: key::TIMER,
+            key: TIMER,
+            value: [u64; 2],
             names: &["election timeout"],
             label: "Election timeout",
             help: "The shortest and the longest time that a node waits for its leader: `150ms.300ms`. With one time, all nodes wait equally long. With Zab, the first is the limit for silence, and the second for catching up.",
@@ -894,7 +957,8 @@ rules! {
             remedy: &[],
         }
         PreVote(pre_vote) {
-            key: key::PREVOTE,
+            key: PREVOTE,
+            value: raft_protocol::PreVote,
             names: &["prevote"],
             label: "PreVote",
             help: "Whether a node asks if it could win, before it starts an election. With `log-only`, the others say yes even while they have a leader.",
@@ -905,7 +969,8 @@ rules! {
             remedy: &[(Raft, 1)],
         }
         CheckQuorum(checks_quorum) {
-            key: key::CHECK_QUORUM,
+            key: CHECK_QUORUM,
+            value: bool,
             names: &["check quorum"],
             label: "A leader without a majority",
             help: "Whether a leader steps down when most nodes stop answering. If so, followers also ignore candidates while they hear from it.",
@@ -916,7 +981,8 @@ rules! {
             remedy: &[(Raft, 2)],
         }
         ReadMethod(reads) {
-            key: key::READ,
+            key: READ,
+            value: raft_protocol::ReadMethod,
             names: &["raft reads"],
             label: "Reads",
             help: "Who answers a read, and how it knows that its data is current. With any value but `stale`, Paxos relies on its lease, and Zab runs `sync` first. There, a read at level `one` always counts as `stale`, and one at another level never does.",
@@ -930,7 +996,8 @@ rules! {
             remedy: &[(Raft, 3)],
         }
         Lease(lease_ns) {
-            key: key::LEASE,
+            key: LEASE,
+            value: u64,
             names: &["lease"],
             label: "Lease",
             help: "How long a leader may answer reads after a majority has answered a heartbeat. Followers wait at least a ninth longer before they vote. `auto` is 90% of the shortest election timeout.",
@@ -943,7 +1010,8 @@ rules! {
             remedy: &[],
         }
         ChangeMethod(change) {
-            key: key::CHANGE,
+            key: CHANGE,
+            value: raft_protocol::ChangeMethod,
             names: &["membership change"],
             label: "Add and remove nodes",
             help: "How `add` and `rm` in the script change the voters. A node that is added later starts outside the cluster.",
@@ -956,7 +1024,8 @@ rules! {
             remedy: &[(Raft, 4)],
         }
         Batch(batch) {
-            key: key::BATCH,
+            key: BATCH,
+            value: u32,
             names: &["entries per message"],
             label: "Entries per message",
             help: "The most entries that a leader sends at once.",

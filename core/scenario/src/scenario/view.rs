@@ -1,0 +1,172 @@
+//! [`View`], the part of a scenario that says what is shown.
+
+use super::{
+    Alternative, AuthorsHeadline, DiagramKind, KeyPicture, Narration, NoteSubject, Pane, Scenario,
+    SchemeKind, Show, Text,
+};
+use alloc::{string::String, vec::Vec};
+use strum::{IntoStaticStr, VariantArray};
+
+/// Everything that decides how a run is shown. The screen, the link, the widget and every download follow from it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct View {
+    /// The chosen pictures of the cluster. `None` if only [subjects](super::Setups::is_about) are shown.
+    pub(super) pictures: Option<Show>,
+    pub diagram: DiagramKind,
+    /// The simulated time that is shown. `None` means the end of the run.
+    pub at_ns: Option<u64>,
+    /// The key that the reader follows.
+    pub pick: Pick,
+    /// Keys that the author has named, to show where they go.
+    pub named_keys: Vec<Text>,
+    pub key_picture: KeyPicture,
+    /// The line of the script whose request the reader follows. Counts from 1.
+    pub followed_event: Option<u32>,
+    pub alternative: Option<Alternative>,
+    /// The earlier of the two instants at which the logs of elected servers are shown. `None` lets the picture choose.
+    pub earlier_logs_ns: Option<u64>,
+    /// True if semi-synchronous replication is shown next to Raft, with the same script.
+    pub has_rival: bool,
+    /// False if the author gave only the order of events, so that pictures leave out their times.
+    pub shows_times: bool,
+    pub narration: Narration,
+    pub headline: Option<AuthorsHeadline>,
+    pub notes: Vec<(NoteSubject, String)>,
+    pub theme: Theme,
+    pub text: TextSize,
+}
+
+/// The followed key. Choosing the sample key is a choice too.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Pick {
+    key: Text,
+    is_chosen: bool,
+}
+
+impl Pick {
+    /// Without a key, pictures mark a sample.
+    pub(super) fn new(chosen: Option<Text>) -> Self {
+        Pick { is_chosen: chosen.is_some(), key: chosen.unwrap_or_else(Text::sample_key) }
+    }
+
+    pub(super) fn chosen(&self) -> Option<&Text> {
+        self.is_chosen.then_some(&self.key)
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Theme {
+    /// Follows the theme of the user's operating system.
+    #[default]
+    Auto,
+    Light,
+    Dark,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+pub enum TextSize {
+    /// The text size for an ordinary screen.
+    #[default]
+    Normal,
+    /// For a projector: larger, with fewer words.
+    Large,
+}
+
+impl View {
+    /// The view that all examples start from.
+    pub(super) fn start() -> Self {
+        View {
+            pictures: Some(Show::RING),
+            diagram: DiagramKind::Auto,
+            at_ns: None,
+            pick: Pick::new(None),
+            named_keys: Vec::new(),
+            key_picture: KeyPicture::Auto,
+            followed_event: None,
+            alternative: None,
+            earlier_logs_ns: None,
+            has_rival: false,
+            shows_times: true,
+            narration: Narration::default(),
+            headline: None,
+            notes: Vec::new(),
+            theme: Theme::Auto,
+            text: TextSize::Normal,
+        }
+    }
+}
+
+impl Scenario {
+    /// The views that the user chose. Some may be unavailable: see [`shows`](Self::shows).
+    pub fn show(&self) -> Show {
+        match (self.view.pictures, self.setups.subjects) {
+            (Some(pictures), Some(subjects)) => pictures.and(subjects),
+            (pictures, subjects) => pictures.or(subjects).unwrap_or(Show::RING),
+        }
+    }
+
+    pub(super) fn set_show(&mut self, show: Show) {
+        self.view.pictures = show.pictures();
+        self.setups.subjects = show.subjects();
+    }
+
+    /// True if the view is on the page, either by the user's choice or as a fallback for an otherwise empty page.
+    pub fn shows(&self, pane: Pane) -> bool {
+        match pane {
+            _ if self.is_drawn_as_architecture() => pane == Pane::Racks,
+            Pane::Ring => self.shows_ring(),
+            Pane::Racks => self.shows_racks(),
+            Pane::Time => self.shows_time(),
+            // Multi-leader replication and Raft have their own views, which replace the timeline.
+            pane if self.show().has_time() && self.experiment.traits().pane == Some(pane) => true,
+            pane => self.show().has(pane),
+        }
+    }
+
+    /// True if the ring view is shown. It requires a ring or hash mod N, and is the fallback for the time view if there is
+    /// nothing to simulate.
+    pub fn shows_ring(&self) -> bool {
+        let is_chosen =
+            self.show().has_ring() || (self.show() == Show::TIME && !self.experiment.traits().is_simulated());
+        is_chosen
+            && !self.is_drawn_as_architecture()
+            && matches!(self.now.scheme(), SchemeKind::Ring | SchemeKind::Mod)
+    }
+
+    /// True if the rack view is shown, either because the user chose it or because the page would otherwise be empty.
+    pub fn shows_racks(&self) -> bool {
+        let mut others = Pane::VARIANTS.iter().filter(|pane| **pane != Pane::Racks);
+        self.show().has_racks() || !others.any(|pane| self.shows(*pane))
+    }
+
+    /// True if the time view is shown. It requires replication, since otherwise there is nothing to simulate.
+    pub fn shows_time(&self) -> bool {
+        self.show().has_time() && self.experiment.traits().has_timeline() && !self.is_drawn_as_architecture()
+    }
+
+    /// The simulated time shown on the page, capped at the end of the run.
+    pub fn moment_ns(&self) -> u64 {
+        let until_ns = self.experiment.until_ns;
+        self.view.at_ns.map_or(until_ns, |at_ns| at_ns.min(until_ns))
+    }
+
+    /// The key to follow.
+    pub const fn pick(&self) -> &Text {
+        &self.view.pick.key
+    }
+
+    /// False if the followed key is only a sample.
+    pub const fn has_chosen_key(&self) -> bool {
+        self.view.pick.is_chosen
+    }
+
+    pub const fn theme(&self) -> Theme {
+        self.view.theme
+    }
+
+    pub const fn text(&self) -> TextSize {
+        self.view.text
+    }
+}
