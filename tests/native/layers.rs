@@ -11,7 +11,7 @@ const BROWSER: [&str; 7] =
     ["wasm-bindgen", "js-sys", "web-sys", "yew", "gloo-events", "gloo-timers", "getrandom"];
 
 /// Each crate's folder, and our crates that it uses, without their prefix `quorate-`. None of these may know a browser.
-const LAYERS: [(&str, &str); 30] = [
+const LAYERS: [(&str, &str); 31] = [
     ("core/placement", ""),
     ("core/history", "placement"),
     ("core/protocols", "placement history"),
@@ -26,7 +26,9 @@ const LAYERS: [(&str, &str); 30] = [
     ("core/causes", "model ask"),
     ("core/challenge", "model causes story"),
     ("core/forecast", "model"),
-    ("core/notation", "model causes challenge"),
+    // It must not be able to run a scenario.
+    ("core/reader", "placement history protocols scenario"),
+    ("core/notation", "model causes reader"),
     ("core/story", "model causes"),
     ("core", "placement model causes story notation"),
     ("figures/kit", "model causes challenge notation"),

@@ -269,7 +269,7 @@ test("a wrong command or input ends with code 2 and says what is wrong", () => {
     [["run", "--site", "s=ring"], /no option --site/],
     [["run", "missing.quorate"], /no file missing.quorate/],
     [["run", "-"], /Standard input is empty/],
-    [["run", "-"], /^-:1:10: error: .* Try: at 10 ms n1 crashes/, "at 10 ms n1 crahses"],
+    [["run", "-"], /^-:1:13: error: .* Try: at 10 ms n1 crashes/, "at 10 ms n1 crahses"],
     [["run", "s=ring&nodes=many"], /nodes/],
     [["run", "-"], /too long\. Allowed: .*5,?000 lines/, "nodes: 3\n".repeat(6000)],
     [["run", "node_modules"], /^Can't read node_modules: it is a folder/],
@@ -295,7 +295,7 @@ test("a wrong command or input ends with code 2 and says what is wrong", () => {
     assert.match(stderr, message);
     assert.doesNotMatch(stderr, /^ +at /m);
   }
-  assert.equal(JSON.parse(quorate(["run", "--json", "-"], "at 10 ms n1 crahses").stdout).errors[0].column, 10);
+  assert.equal(JSON.parse(quorate(["run", "--json", "-"], "at 10 ms n1 crahses").stdout).errors[0].column, 13);
   assert.match(quorate(["--help"]).stdout, /^Usage/);
   const { status, stdout } = quorate(["help", "render"]);
   assert.deepEqual([status, stdout], [0, quorate(["--help"]).stdout]);

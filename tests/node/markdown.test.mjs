@@ -73,7 +73,7 @@ test("the worst block decides the exit code, and an error doesn't hide the other
     for (const flags of [[], ["--json"]]) assert.equal(command(["run", ...flags], post(...texts)).status, exit, texts.join("|"));
   }
   const { stdout, stderr } = command(["run", "--json"], `${prefixed(block(WRONG), "> ")}\n${block(UNMET)}`), [wrong, unmet] = JSON.parse(stdout).blocks;
-  assert.match(stderr, /^-:2:12: error: /);
+  assert.match(stderr, /^-:2:15: error: /);
   assert.deepEqual([wrong.block, wrong.errors[0].line, unmet.block, unmet.expectations[0].met], [1, 2, 2, false]);
 });
 

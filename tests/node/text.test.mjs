@@ -27,8 +27,8 @@ test("expectations are met or not", () => {
 test("an error has a place and a suggestion, and other functions throw it", () => {
   const wrong = "nodes: 3\nat 10 ms n1 crahses";
   const { address, errors: [{ line, column, suggestion }] } = fromText(wrong);
-  assert.deepEqual([address, line, column, suggestion], [null, 2, 10, "at 10 ms n1 crashes"]);
-  for (const call of [run, render, explain, search]) assert.match(thrown(() => call(wrong)).message, /line 2, column 10/);
+  assert.deepEqual([address, line, column, suggestion], [null, 2, 13, "at 10 ms n1 crashes"]);
+  for (const call of [run, render, explain, search]) assert.match(thrown(() => call(wrong)).message, /line 2, column 13/);
   assert.equal(thrown(() => fromText(7)).code, "type");
 });
 

@@ -1,6 +1,6 @@
 //! The opponent: it looks for the faults that beat a design.
 
-use crate::{Budget, Miss, price};
+use crate::{Budget, Domain, Miss, price};
 use alloc::{boxed::Box, string::String, vec::Vec};
 use core::{cell::RefCell, mem::discriminant};
 use quorate_model::{
@@ -12,27 +12,9 @@ use quorate_model::{
     search::{Bounds, Failure, Property, Question, Report, TimedFailure, search},
     util::{Pace, Task, Unit, distinct, limit},
 };
-use strum::{IntoStaticStr, VariantArray};
 
 /// An attack gives up after this many runs. It counts runs and not seconds, so that all machines agree.
 pub const MAX_RUNS: u64 = 20_000;
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Attack {
-    /// Stops any set of this size.
-    Any { count: u32, unit: Domain },
-    /// Tries every story within the budget, with faults that start `step_ns` apart.
-    Search { property: Property, step_ns: u64, budget: Budget },
-}
-
-/// A group of nodes that an attack stops together. Unlike a forecast, an attack has no regions.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
-#[strum(serialize_all = "kebab-case")]
-pub enum Domain {
-    Node,
-    Rack,
-    Dc,
-}
 
 /// Why an attack that found nothing is no win.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -177,9 +177,9 @@ impl Judge {
             Condition::Price(at) => {
                 let Price { measure, most } = challenge.terms.prices[at];
                 let amount = if measure.is_time() {
-                    trace().and_then(|trace| measure.of_requests(trace))
+                    trace().and_then(|trace| price::of_requests(measure, trace))
                 } else {
-                    measure.of_placement(run.get_or_init(|| price::placed(design)))
+                    price::of_placement(measure, run.get_or_init(|| price::placed(design)))
                 };
                 Some(Check {
                     amount,

@@ -13,19 +13,13 @@
 extern crate alloc;
 
 mod attack;
-mod budget;
 mod judge;
-mod patch;
 mod price;
 mod rules;
 mod sample;
-mod terms;
 
-pub use attack::{Attack, Blow, Bout, Domain, Doubt, MAX_RUNS};
-pub use budget::Budget;
+pub use attack::{Blow, Bout, Doubt, MAX_RUNS};
 pub use judge::{Check, Condition, Judge, Miss, Progress, Stage, Verdict};
-pub use patch::Patch;
-pub use price::{Measure, Price};
+pub use quorate_model::challenge::{Attack, Budget, Change, Choice, Domain, Measure, Patch, Price, Terms};
 pub use rules::{Challenge, Foul, start_of};
 pub use sample::{SAMPLES, Sample};
-pub use terms::{Change, Choice, MAX_ITEMS, MAX_OPTIONS, MAX_PROSE_CHARS, Terms};

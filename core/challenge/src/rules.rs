@@ -1,8 +1,9 @@
 //! The moves that a challenge allows. Everything else is locked.
 
-use crate::{Patch, Terms, patch::differing};
+use crate::{Patch, Terms};
 use alloc::{string::String, vec::Vec};
 use quorate_model::{
+    challenge::{Breach, differing},
     scenario::{Cluster, Edit, Fields, SETTINGS, Scenario, ScriptLine, key},
     util::distinct,
 };
@@ -73,6 +74,17 @@ fn with<'a>(scenario: Scenario, fields: impl IntoIterator<Item = (&'a str, Strin
     fields
         .into_iter()
         .fold(scenario, |it, (key, value)| it.with_edit(&Edit::Set(key.into(), value)).unwrap_or(it))
+}
+
+impl From<Breach> for Foul {
+    fn from(breach: Breach) -> Self {
+        match breach {
+            Breach::Kind => Foul::Events,
+            Breach::NotOneNode => Foul::NotOneNode,
+            Breach::TooLarge => Foul::TooLarge,
+            Breach::OutsideTime => Foul::OutsideTime,
+        }
+    }
 }
 
 impl Challenge {
@@ -225,7 +237,7 @@ impl Challenge {
         let Some(budget) = &self.terms.budget else { return answer };
         let outside = |answer: &Scenario| {
             let (at, line) =
-                self.faults(answer)?.into_iter().find(|it| budget.cost(it.1) == Err(Foul::OutsideTime))?;
+                self.faults(answer)?.into_iter().find(|it| budget.cost(it.1) == Err(Breach::OutsideTime))?;
             let line =
                 ScriptLine { at_ns: line.at_ns.clamp(budget.from_ns, budget.to_ns), verb: line.verb.clone() };
             answer.with_edit(&Edit::ReplaceLine(at, line)).ok()

@@ -18,4 +18,4 @@ pub use quorate_placement::{
     fault_tolerance, hash, library, margin, partition, placement, quorum, topology, util, workload,
 };
 pub use quorate_protocols::{clocks, failure_detector, pbs, protocol, sim, transactions};
-pub use quorate_scenario::{migrate, real_systems, scenario};
+pub use quorate_scenario::{challenge, migrate, real_systems, scenario};

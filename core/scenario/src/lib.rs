@@ -7,6 +7,7 @@
 
 extern crate alloc;
 
+pub mod challenge;
 pub mod migrate;
 pub mod real_systems;
 pub mod scenario;

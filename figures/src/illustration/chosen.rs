@@ -34,8 +34,7 @@ impl Options {
         picture: Option<&str>,
     ) -> Result<(), (&'static str, String)> {
         let line = results.run.scenario().view().headline.as_ref().map(AuthorsHeadline::words);
-        let headline = headline.or(line);
-        if headline.or(picture).is_none() {
+        if headline.or(line).or(picture).is_none() {
             return Ok(());
         }
         let figure = Embedded::new(results.clone(), results.run.scenario().clone());
@@ -50,6 +49,8 @@ impl Options {
         }
         if let Some(text) = headline {
             self.headline = Some(figure.fill(text).map_err(|error| ("headline", error))?);
+        } else if let Some(words) = line {
+            self.headline = Some(figure.fill_known(words));
         }
         Ok(())
     }
@@ -60,8 +61,8 @@ pub fn authors_headline(results: &Results) -> Option<String> {
     let words = results.run.scenario().view().headline.as_ref()?.words();
     let filled = words
         .contains('{')
-        .then(|| Embedded::new(results.clone(), results.run.scenario().clone()).fill(words).ok());
-    Some(filled.flatten().unwrap_or_else(|| words.into()))
+        .then(|| Embedded::new(results.clone(), results.run.scenario().clone()).fill_known(words));
+    Some(filled.unwrap_or_else(|| words.into()))
 }
 
 impl Illustration {

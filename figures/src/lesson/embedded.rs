@@ -48,6 +48,11 @@ impl Embedded {
         numbers::fill(text, &self.scene)
     }
 
+    /// Like [`fill`](Self::fill), but braces that name no number stay, as in "the tag {user1}".
+    pub fn fill_known(&self, text: &str) -> String {
+        numbers::fill_known(text, &self.scene)
+    }
+
     pub fn control(&self, name: &str) -> Result<Widget, String> {
         let widget =
             Used::find(name, EMBEDDED.vocabulary)?.widget(&Moment { now: &self.scene, start: &self.start });

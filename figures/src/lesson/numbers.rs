@@ -306,6 +306,19 @@ pub fn fill(text: &str, scene: &Scene) -> Result<String, String> {
     Ok(filled)
 }
 
+/// Replaces each placeholder that has a value, and leaves all other braces.
+pub(super) fn fill_known(text: &str, scene: &Scene) -> String {
+    let mut pieces = text.split('{');
+    let mut filled = String::from(pieces.next().unwrap_or_default());
+    for piece in pieces {
+        match piece.split_once('}').and_then(|(name, rest)| Some((value(scene, name)?, rest))) {
+            Some((number, rest)) => filled.extend([&number, rest]),
+            None => filled.extend(["{", piece]),
+        }
+    }
+    filled
+}
+
 fn count(number: u32) -> String {
     counted(number.into())
 }

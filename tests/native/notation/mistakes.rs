@@ -4,10 +4,10 @@ use quorate_notation::notation::{MAX_LINES, from_text};
 
 /// A text whose last line is wrong, the column, and the suggestion.
 const ERRORS: &[(&str, usize, &str)] = &[
-    ("at 10 ms n2 crahses", 10, "at 10 ms n2 crashes"),
-    ("at 10 ms n2 dise", 10, "at 10 ms n2 dies"),
+    ("at 10 ms n2 crahses", 13, "at 10 ms n2 crashes"),
+    ("at 10 ms n2 dise", 13, "at 10 ms n2 dies"),
     ("at 10 ms Ann writes x = 1 vai n2", 27, "at 10 ms Ann writes x = 1 via n2"),
-    ("at 10 ms the linkbetween n1 and n2 fails", 10, "at 10 ms the link between n1 and n2 fails"),
+    ("at 10 ms the linkbetween n1 and n2 fails", 14, "at 10 ms the link between n1 and n2 fails"),
     ("at 10 n1 crashes", 4, "10 ms"),
     ("at 5 ms Ann writes x = 1\nafter 10 ms n1 crashes", 1, "at 10 ms n1 crashes"),
     ("nodes: Paris, Tokyo\nat 1 s Pariss crashes", 8, "at 1 s Paris crashes"),
@@ -15,7 +15,7 @@ const ERRORS: &[(&str, usize, &str)] = &[
     ("latency: 1,000 ms", 10, "1000"),
     ("latency: 1,5 ms", 10, "1.5"),
     ("at 1,000 ms Ann reads x", 4, "1000"),
-    ("failure detecton: timout 50ms", 1, "failure detection: timeout 50ms"),
+    ("failure detecton: timout 50ms", 9, "failure detection: timeout 50ms"),
     ("ndoes=5", 1, "nodes=5"),
     ("ndoes: 5", 1, "nodes: 5"),
     ("latency: 4", 10, "latency: 4 ms"),
@@ -24,7 +24,7 @@ const ERRORS: &[(&str, usize, &str)] = &[
     ("synchronous_commit: on", 1, "system: postgresql"),
     ("system: postgresql\nsynchronous_commit: remote_aply", 21, "synchronous_commit: remote_apply"),
     ("example: crash-mode", 10, "example: crash-modes"),
-    ("expect no lots write", 8, "expect no lost write"),
+    ("expect no lots write", 11, "expect no lost write"),
     (
         "setup \"Fast\":\nsetup \"Safe\":\nexpect no failover in \"Save\"",
         23,

@@ -10,8 +10,11 @@ mod first_texts;
 mod meaning;
 mod mistakes;
 mod other_words;
+mod quoting;
 mod running;
 mod setups;
+mod showing;
+mod steps;
 mod suggestions;
 mod there_and_back;
 

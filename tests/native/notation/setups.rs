@@ -87,7 +87,7 @@ fn together(shared: &str, setups: &[String]) -> String {
     format!("{shared}\n{setups}{EVENTS}")
 }
 
-fn digest(scenario: &Scenario) -> Result<u64, String> {
+pub(super) fn digest(scenario: &Scenario) -> Result<u64, String> {
     let traits = scenario.experiment().traits();
     let trace = if traits.has_elections {
         ConsensusRun::new(scenario, None)?.trace

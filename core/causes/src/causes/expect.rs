@@ -3,7 +3,7 @@
 
 use super::{
     Answer, Doubt, FactKind, Idle, IdleEvent, IdleLine, Observation, Observer,
-    account::setups,
+    account::{is_idle_for, judged_run, setups},
     idle_events, idle_lines,
     instead::{instead, request},
     observe::{Plays, lacks_plot},
@@ -64,7 +64,9 @@ pub fn review<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario: &Sc
         let is_meant = |at: usize| expectation.setup.is_none_or(|number| number == at + 1);
         let may_change = |event: &IdleEvent| event.may_change(&expectation.subject);
         let event = review.idle_events.iter().find(|it| may_change(it) && is_meant(it.setup));
-        let setting = unused.iter().find(|it| it.setup.is_none_or(is_meant));
+        let setting = unused
+            .iter()
+            .find(|line| line.setup.is_none_or(is_meant) && is_idle_for(scenario, line, expectation));
         let line = review.idle_lines.iter().find(|idle| idle.may_change_answers() && is_meant(idle.setup));
         let doubt = (event.cloned().map(Doubt::IdleEvent))
             .or(line.cloned().map(Doubt::IdleLine))
@@ -186,7 +188,7 @@ fn is_within_limits(pane: Pane, setup: &Scenario) -> bool {
 fn panes(setup: &Scenario) -> Vec<Pane> {
     let is_played = |pane: &Pane| setup.shows(*pane) && !setup.experiment().script_lines().is_empty();
     let judges = setup.expectations().iter().filter_map(|it| judge(setup, it));
-    once_each(judges.chain(setup.experiment().traits().pane.filter(is_played)))
+    once_each(judges.chain(setup.experiment().traits().pane.filter(is_played)).chain(judged_run(setup)))
 }
 
 fn once_each(panes: impl Iterator<Item = Pane>) -> Vec<Pane> {

@@ -1,5 +1,6 @@
 //! The failures that a search injects, and the script lines that replay them.
 
+use super::FailureKind;
 use crate::{
     scenario::{Cluster, Scenario, ScriptLine, Verb},
     sim::{Ends, Peer},
@@ -12,43 +13,6 @@ use alloc::{
     vec,
     vec::Vec,
 };
-use strum::{IntoStaticStr, VariantArray};
-
-/// A kind of [`Failure`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, IntoStaticStr, VariantArray)]
-#[strum(serialize_all = "kebab-case")]
-pub enum FailureKind {
-    Crash,
-    Restart,
-    PowerLoss,
-    Pause,
-    LinkDown,
-    Split,
-    BriefSplit,
-    SlowNode,
-    LostMessage,
-    DelayedMessage,
-    ClockSkew,
-}
-
-impl FailureKind {
-    /// The label to use when listing the kinds of failure that were searched.
-    pub const fn label(self) -> &'static str {
-        match self {
-            FailureKind::Crash => "crashes",
-            FailureKind::Restart => "crashes with a restart",
-            FailureKind::PowerLoss => "power losses",
-            FailureKind::Pause => "pauses",
-            FailureKind::LinkDown => "broken links",
-            FailureKind::Split => "network splits",
-            FailureKind::BriefSplit => "network splits that heal",
-            FailureKind::SlowNode => "slow nodes",
-            FailureKind::LostMessage => "lost messages",
-            FailureKind::DelayedMessage => "delayed messages",
-            FailureKind::ClockSkew => "clock skew",
-        }
-    }
-}
 
 /// One thing that goes wrong, including any recovery from it. Durations are in ns.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

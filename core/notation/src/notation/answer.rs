@@ -1,9 +1,10 @@
 //! Puts the answer to an expectation into words. A doubt about a line quotes that line, as one would type it.
 
-use super::{expectation_words, lines_of, plot_line, sentence_in};
+use super::lines_of;
 use alloc::{format, string::String};
 use quorate_causes::causes::{Answer, Doubt, IdleEvent, IdleLine, Overload, SuspectKind};
 use quorate_model::scenario::{Expectation, Mention, Scenario};
+use quorate_reader::{expectation::expectation_words, plot::plot_line, verbs::sentence_in};
 
 /// Writes a time, given in ns.
 type Time = fn(u64) -> String;

@@ -1,82 +1,18 @@
-//! The lines `what can go wrong?` and `expect never …`, and the reading of any input as that question.
+//! Reads any input as the question `what can go wrong?`.
 
-use super::{
-    Fields, Reading, Remark, connection_string, derived, from_text, is_text, read::split, remark::plain,
-    written_out,
-};
+use super::{connection_string, from_text, is_text, written_out};
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
     real_systems::{ClusterSize, ConfigReport, LineEffect, SYSTEMS, SystemConfig, refusal},
     results::Runner,
-    scenario::{Budget, Edit, Never, Scenario, Symptom, key, parse},
-    util::{Named, either},
+    scenario::{Edit, Fields, Scenario, Wanted, excerpt, key, parse, printable, setting},
 };
-
-pub(super) const QUESTION: &str = "what can go wrong?";
-
-/// The words for a symptom after `expect never`.
-pub const fn symptom_name(symptom: Symptom) -> &'static str {
-    match symptom {
-        Symptom::LostWrite => "a lost write",
-        Symptom::OldRead => "a stale read",
-        Symptom::OwnWrite => "a missed own write",
-        Symptom::WritesStop => "stopped writes",
-        Symptom::ReadsStop => "stopped reads",
-        Symptom::TwoWriters => "two writers",
-        Symptom::Overwritten => "an overwritten write",
-        Symptom::DeletedReturns => "a deleted row back",
-        Symptom::AppliedTwice => "a write applied twice",
-        Symptom::FailedYetSaved => "a failed write saved",
-    }
-}
-
-/// The words for a budget after `with`. Without them, every story counts.
-pub const fn budget_name(budget: Budget) -> Option<&'static str> {
-    match budget {
-        Budget::NoFailure => Some("no failure"),
-        Budget::OneCrash => Some("one crash"),
-        Budget::OneFailure => Some("one failure"),
-        Budget::TwoFailures => Some("two failures"),
-        Budget::Any => None,
-    }
-}
-
-/// The whole line.
-pub fn never_line(Never { symptom, within }: Never) -> String {
-    let budget = budget_name(within).map_or_default(|name| format!(" with {name}"));
-    format!("expect never {}{budget}", symptom_name(symptom))
-}
-
-pub(super) fn is_question(line: &str) -> bool {
-    plain(line.trim_end().trim_end_matches('?')) == QUESTION.trim_end_matches('?')
-}
-
-/// Reads the words after `expect never`. `column` is where they begin.
-pub fn read_never(words: &str, column: usize) -> Result<Never, Remark> {
-    // The article and the plural make no difference.
-    let gist = |words: &str| {
-        let words = plain(words);
-        let nouns = words.split(' ').filter(|word| !["a", "an", "any"].contains(word));
-        nouns.map(|word| word.trim_end_matches('s')).collect::<Vec<_>>().join(" ")
-    };
-    let words = plain(words.trim_end().trim_end_matches('.'));
-    let (name, budget) =
-        words.split_once(" with ").map_or((&*words, None), |(name, budget)| (name, Some(budget)));
-    let is_meant = |symptom: &Symptom| [symptom_name(*symptom), symptom.id()].map(gist).contains(&gist(name));
-    let symptom = Symptom::ALL.iter().copied().find(is_meant).ok_or_else(|| {
-        let names: Vec<&str> = Symptom::ALL.iter().copied().map(symptom_name).collect();
-        Remark::new(column, "This is not a symptom that we search for.", either(&names))
-    })?;
-    let budget = budget.map(|budget| gist(&budget.replace('1', "one").replace('2', "two")));
-    let within =
-        Budget::ALL.iter().copied().find(|within| budget_name(*within).map(gist) == budget).ok_or_else(
-            || {
-                let names: Vec<&str> = Budget::ALL.iter().copied().filter_map(budget_name).collect();
-                Remark::new(column, "This is not a number of failures that we search within.", either(&names))
-            },
-        )?;
-    Ok(Never { symptom, within })
-}
+use quorate_reader::{
+    Reading, Remark,
+    derived::derived,
+    parse::lines::split,
+    question::{QUESTION, is_question},
+};
 
 /// A setup that is ready for the question.
 #[derive(Clone, Debug)]
@@ -91,7 +27,7 @@ pub struct Question {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ignored {
-    /// The line as it was written. `None` if it is about the whole input.
+    /// The line as it was written, or its start if it is long. `None` if it is about the whole input.
     pub line: Option<String>,
     pub message: String,
 }
@@ -99,6 +35,18 @@ pub struct Ignored {
 impl Question {
     /// Reads a scenario text, an address, a configuration or a connection string.
     pub fn read(input: &str) -> Result<Question, Vec<Remark>> {
+        let mut question = Question::of_input(input)?;
+        for Ignored { line, message } in &mut question.ignored {
+            *line = line.as_deref().map(excerpt);
+            *message = printable(message);
+        }
+        for sentence in &mut question.assumed {
+            *sentence = printable(sentence);
+        }
+        Ok(question)
+    }
+
+    fn of_input(input: &str) -> Result<Question, Vec<Remark>> {
         if let Some(connection) = connection_string::read(input) {
             let mut question = Question::of_text(&connection.text)?;
             question.assumed.push(connection.assumed);
@@ -152,7 +100,8 @@ impl Question {
 
     /// The same scenario with the line `what can go wrong?`, unless it asks already.
     pub fn asking(scenario: &Scenario) -> Scenario {
-        let asking = (!scenario.asks()).then(|| scenario.with_edit(&Edit::written(key::SYMPTOM, "all")).ok());
+        let asking = (!scenario.asks())
+            .then(|| scenario.with_edit(&Edit::set(setting::SYMPTOM, Some(Wanted::List))).ok());
         asking.flatten().unwrap_or_else(|| scenario.clone())
     }
 
@@ -182,7 +131,7 @@ impl Question {
         if let Some(refusal) = refusal {
             let error = Remark::new(
                 1,
-                refusal.reason,
+                printable(&refusal.reason),
                 "a scenario text, or the configuration of a system that we read",
             );
             return Some(Err([Remark { line: 1, ..error }].into()));

@@ -1,24 +1,22 @@
 //! Offers what can follow the start of a line, for an editor.
 
-use super::{
-    EVENTS, VERSIONS,
-    cast::{Actor, Cast, kind},
-    expected_results,
-    quantity::time_at,
-    read::{
-        read,
-        setting::{by_name, own_name},
-    },
-    remark::plain,
-    token::{joined, spaced, tokens},
-    value,
-    verbs::{Part, Shape},
-};
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
     real_systems::SystemConfig,
     scenario::{Control, SETTINGS, Setting, preset},
     sim::Role,
+};
+use quorate_reader::{
+    cast::{Actor, Cast, kind},
+    events::EVENTS,
+    expectation::expected_results,
+    quantity::time_at,
+    remark::plain,
+    resolve::{Resolved, VERSIONS},
+    setting_names::{by_name, own_name},
+    token::{joined, spaced, tokens},
+    value,
+    verbs::{Part, Shape},
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -42,25 +40,27 @@ fn offer<T: Into<String>>(typed: &str, all: impl IntoIterator<Item = (T, &'stati
 
 /// `start` is the line up to the cursor. The whole text supplies the names and the system.
 pub fn completions(text: &str, start: &str) -> Completions {
-    let (analysis, start) = (read(text), start.trim_start());
-    let Some(cast) = analysis.cast.filter(|_| !start.contains('#')) else { return Completions::default() };
-    let start = &joined(start, &cast.spaced_names());
+    let Some(text) = Resolved::of(text).ok().filter(|_| !start.contains('#')) else {
+        return Completions::default();
+    };
+    let cast = text.cast();
+    let start = &joined(start.trim_start(), &cast.spaced_names());
     let mut offered = match start.split_once(' ').map(|(first, rest)| (first.to_lowercase(), rest)) {
-        Some((first, rest)) if first == "at" => of_event(rest, &cast).unwrap_or_default(),
+        Some((first, rest)) if first == "at" => of_event(rest, cast).unwrap_or_default(),
         Some((first, rest)) if first == "every" => {
-            rest.split_once(" to ").and_then(|(_, rest)| of_event(rest, &cast)).unwrap_or_default()
+            rest.split_once(" to ").and_then(|(_, rest)| of_event(rest, cast)).unwrap_or_default()
         }
         Some((first, rest)) if first == "expect" => {
             offer(rest, expected_results().into_iter().map(|it| (it, "")))
         }
         _ if let Some((name, typed)) = start.split_once(':') => {
-            offer(typed, values(name.trim(), &analysis.systems, &cast))
+            offer(typed, values(name.trim(), text.systems(), cast))
         }
         _ => {
             // A step has no time.
-            let step = of_event(&format!("0 ms {start}"), &cast)
+            let step = of_event(&format!("0 ms {start}"), cast)
                 .filter(|step| !start.is_empty() && step.typed == start.chars().count());
-            let mut offered = offer(start, line_starts(&analysis.systems));
+            let mut offered = offer(start, line_starts(text.systems()));
             offered.all.extend(step.into_iter().flat_map(|step| step.all).filter(|_| start.contains(' ')));
             offered
         }

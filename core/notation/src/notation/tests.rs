@@ -115,7 +115,7 @@ fn a_wrong_setting_is_no_step() {
 fn too_many_steps_are_refused() {
     assert_eq!(
         messages(&format!("replication: leader\n{}", "read x\n".repeat(120))),
-        ["There are too many steps."]
+        ["A text may have at most 100 steps."]
     );
 }
 

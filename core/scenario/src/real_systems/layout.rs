@@ -84,9 +84,9 @@ impl Scenario {
         self.layout(self.is_about_cluster())
     }
 
-    /// With requests, the subject is their run, whatever is shown. Without them, the view chooses it.
+    /// With requests, the subject is their run, whatever is shown. A search brings its own. Without them, the view chooses it.
     pub(crate) fn is_about_cluster(&self) -> bool {
-        if self.has_requests() {
+        if self.has_requests() || self.asks() {
             return false;
         }
         let has_leader = self.modes()[0].system.as_ref().is_some_and(|chosen| chosen.system().has_leader());

@@ -4,6 +4,7 @@ use crate::{
         leader_follower::{Rules, Stage, Waits},
         leaderless,
     },
+    scenario::excerpt,
     util::{OrderBy, closest_word},
 };
 use alloc::{
@@ -306,15 +307,16 @@ impl Values {
                 // Configuration files accept several words for "on" and "off".
                 let is_switch = |word: &&str| switch(text).is_some_and(|on| word.eq_ignore_ascii_case(on));
                 let known = words.clone().find(same).or_else(|| words.clone().find(is_switch));
-                known
-                    .map(ToString::to_string)
-                    .ok_or_else(|| format!("{text} is not one of {}", words.collect::<Vec<_>>().join(", ")))
+                known.map(ToString::to_string).ok_or_else(|| {
+                    format!("{} is not one of {}", excerpt(text), words.collect::<Vec<_>>().join(", "))
+                })
             }
             Values::Number { range, unit, .. } => {
                 let number = in_unit(text, unit).filter(|number| range.contains(number));
                 number.map(|number| format!("{number}{unit}")).ok_or_else(|| {
                     format!(
-                        "{text} is not a number between {}{unit} and {}{unit}",
+                        "{} is not a number between {}{unit} and {}{unit}",
+                        excerpt(text),
                         range.start(),
                         range.end()
                     )
@@ -323,7 +325,11 @@ impl Values {
             Values::Time(offered) => match read_time(text) {
                 Some(0) if text == "0" => Ok("0ms".into()),
                 Some(_) if !text.ends_with(|c: char| c.is_ascii_digit()) => Ok(text.into()),
-                _ => Err(format!("{text} is not a time with a unit, such as {}", offered.join(" or "))),
+                _ => Err(format!(
+                    "{} is not a time with a unit, such as {}",
+                    excerpt(text),
+                    offered.join(" or ")
+                )),
             },
             Values::Standbys => super::postgresql::Standbys::read(text).map(|standbys| standbys.to_string()),
         }

@@ -40,7 +40,7 @@ impl ScriptLine {
             return Some(format!("is about {absent}, which is not in the cluster"));
         }
         let traits = replication.traits();
-        if !traits.has_failover && !traits.has_elections && self.verb.has_role() {
+        if !traits.has_failover && !traits.has_elections && self.verb.has_changing_role() {
             return Some(
                 "names a role, and that needs one leader with followers: name a node instead".into(),
             );

@@ -13,7 +13,7 @@ pub struct Questions {
     /// Set if the scenario asks what can go wrong.
     pub wanted: Option<Wanted>,
     pub nevers: Vec<Never>,
-    /// The fields `challenge` and `start`. Only the crate of challenges knows what they mean.
+    /// The fields `challenge` and `start`. [`Terms`](crate::challenge::Terms) reads the first, and the crate of challenges the second.
     pub(super) challenge: Option<String>,
     pub(super) start: Option<String>,
 }

@@ -40,6 +40,15 @@ impl Verb {
     pub fn has_role(&self) -> bool {
         self.clone().slots().ids().any(|id| Role::of(id).is_some())
     }
+
+    pub fn names_role(&self, role: Role) -> bool {
+        self.clone().slots().ids().any(|id| id == role.id())
+    }
+
+    /// True if it matters who leads. "The others" are the nodes that the line doesn't name, so they need no leader.
+    pub fn has_changing_role(&self) -> bool {
+        self.clone().slots().ids().any(|id| Role::of(id).is_some_and(|role| role != Role::Others))
+    }
 }
 
 impl Experiment {

@@ -1,7 +1,7 @@
 //! Finds out whether the run of a real system ends in the middle of a failover, a request or a repair, by running it for longer.
 //! In the same way, it finds the time for a step that has none.
 
-use super::{Load, Scenario};
+use super::{Load, Scenario, Verb};
 use crate::{
     failure_detector::Detector,
     trace::{EventKind, Operation, Outcome, Trace},
@@ -47,10 +47,17 @@ impl Scenario {
             longer.experiment.script.iter().filter(|line| line.verb.request_options().is_none()).count();
         let second_try_ns =
             (faults > 1 && chosen.get("fo") == "Sentinel").then_some(SECOND_TRY_NS + 3 * detect_ns);
-        let trace = second_try_ns.into_iter().chain([wait_ns, 20 * SECOND_NS]).find_map(|wait_ns| {
-            longer.setups.experiment.until_ns = (end_ns + wait_ns).min(limit::SIM_NS);
-            play(&longer)
-        })?;
+        let has_promotion =
+            longer.experiment.script.iter().any(|line| matches!(line.verb, Verb::Promote(..)));
+        let promotion_ns = Some(longer.longest_lag_ns(end_ns))
+            .filter(|lag_ns| has_promotion && *lag_ns > 0)
+            .map(|lag_ns| wait_ns + lag_ns);
+        let trace = second_try_ns.max(promotion_ns).into_iter().chain([wait_ns, 20 * SECOND_NS]).find_map(
+            |wait_ns| {
+                longer.setups.experiment.until_ns = (end_ns + wait_ns).min(limit::SIM_NS);
+                play(&longer)
+            },
+        )?;
         let leads = || {
             let later = trace.events.iter().filter(|event| faults > 0 && event.at_ns > end_ns);
             later.filter(|event| matches!(event.what, EventKind::Leads { .. }))
@@ -83,14 +90,38 @@ impl Scenario {
             .min(limit::SIM_NS);
         Some(Unfinished { has_failover: failover_ns.is_some(), has_request: request_ns.is_some(), until_ns })
     }
+
+    /// True if the nodes of the first setup elect their leader, and no real system gives its clients a driver.
+    pub fn elects_without_driver(&self) -> bool {
+        self.experiment.traits().has_elections && self.modes()[0].system.is_none()
+    }
+
+    /// The most that any node may lag at some time.
+    fn longest_lag_ns(&self, at_ns: u64) -> u64 {
+        let earlier = self.experiment.script.iter().filter(|line| line.at_ns <= at_ns);
+        let lags = earlier.filter_map(|line| if let Verb::Lag(_, ns) = line.verb { Some(ns) } else { None });
+        lags.max().unwrap_or(0)
+    }
+}
+
+/// The start of a step that has no time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct NextStep {
+    pub at_ns: u64,
+    /// Set if a promotion before it may still be under way, and a run that long has too many steps. It is the time that we waited.
+    pub gave_up_after_ns: Option<u64>,
 }
 
 /// Finds the time of a step that follows the events at `since_ns`: when their requests have answers, and their failovers are over, in
 /// every setup. Later events don't count.
-pub fn next_step_ns(scenario: &Scenario, since_ns: u64, play: &dyn Fn(&Scenario) -> Option<Trace>) -> u64 {
-    let setups =
-        (0..scenario.setup_count()).map(|setup| settled_ns(scenario.only_setup(setup), since_ns, play));
-    step_after(setups.max().unwrap_or(since_ns))
+pub fn next_step(scenario: &Scenario, since_ns: u64, play: &dyn Fn(&Scenario) -> Option<Trace>) -> NextStep {
+    let mut step = NextStep { at_ns: step_after(since_ns), gave_up_after_ns: None };
+    for setup in 0..scenario.setup_count() {
+        let own = settled(scenario.only_setup(setup), since_ns, play);
+        step.at_ns = step.at_ns.max(own.at_ns);
+        step.gave_up_after_ns = step.gave_up_after_ns.or(own.gave_up_after_ns);
+    }
+    step
 }
 
 /// Finds the time by which the writes up to `since_ns` have reached every copy that they can reach, in every setup.
@@ -111,13 +142,17 @@ pub fn copied_ns(scenario: &Scenario, since_ns: u64, play: &dyn Fn(&Scenario) ->
     step_after(setups.max().unwrap_or(since_ns))
 }
 
-fn settled_ns(mut setup: Scenario, since_ns: u64, play: &dyn Fn(&Scenario) -> Option<Trace>) -> u64 {
+fn settled(mut setup: Scenario, since_ns: u64, play: &dyn Fn(&Scenario) -> Option<Trace>) -> NextStep {
     // Later events stay in the script, since its clients and keys shape the run.
     for line in setup.setups.experiment.script.iter_mut().filter(|line| line.at_ns > since_ns) {
         line.at_ns = limit::SIM_NS;
     }
     let script = &setup.experiment.script;
     let has_fault = script.iter().any(|line| line.at_ns == since_ns && line.verb.request_options().is_none());
+    let now = || script.iter().filter(|line| line.at_ns == since_ns);
+    let has_promotion = now().any(|line| matches!(line.verb, Verb::Promote(..)));
+    let may_fail_over = has_fault && !now().all(|line| matches!(line.verb, Verb::Lag(..)));
+    let lag_ns = if may_fail_over { setup.longest_lag_ns(since_ns) } else { 0 };
     let awaits_leader = has_fault || since_ns == 0;
     let detect_ns = if let Detector::Timeout(ns) = setup.modes()[0].leader.detect { ns } else { 0 };
     let patience_ns = PATIENCE_NS.max(setup.experiment.timeout_ns).saturating_add(2 * detect_ns);
@@ -133,16 +168,26 @@ fn settled_ns(mut setup: Scenario, since_ns: u64, play: &dyn Fn(&Scenario) -> Op
         .flatten()
         .filter(|trace| !answers(trace).contains(&None));
     // A busy run can reach the limit of steps.
-    let Some(trace) =
-        quick.or_else(|| [patience_ns, 20 * SECOND_NS, MARGIN_NS].into_iter().find_map(run_for))
+    let Some(mut trace) =
+        quick.or_else(|| [patience_ns, 20 * SECOND_NS, MARGIN_NS].into_iter().find_map(&mut run_for))
     else {
-        return since_ns + SECOND_NS;
+        return NextStep { at_ns: step_after(since_ns + SECOND_NS), gave_up_after_ns: None };
     };
+    let mut gave_up_after_ns = None;
+    // A lagging follower applies what it has before it takes over.
+    if lag_ns > 0 && new_leaders_ns(&trace, since_ns).is_none() {
+        let waited_ns = trace.end_ns.saturating_sub(since_ns);
+        match run_for(patience_ns.saturating_add(lag_ns)) {
+            Some(longer) => trace = longer,
+            None => gave_up_after_ns = (has_promotion && lag_ns > waited_ns).then_some(waited_ns),
+        }
+    }
     let answered_ns = answers(&trace).into_iter().map(|end_ns| end_ns.unwrap_or(since_ns + SECOND_NS)).max();
     let led_ns = new_leaders_ns(&trace, since_ns).filter(|_| awaits_leader).or(has_fault.then_some(since_ns));
     let settled_ns = answered_ns.max(led_ns.map(|ns| ns + news_ns(&trace))).unwrap_or(0).max(since_ns);
     let has_failover = has_fault && led_ns > Some(since_ns);
-    has_failover.then(|| rerouted_ns(&setup, settled_ns, play)).flatten().unwrap_or(settled_ns)
+    let rerouted_ns = has_failover.then(|| rerouted_ns(&setup, settled_ns, play)).flatten();
+    NextStep { at_ns: step_after(rerouted_ns.unwrap_or(settled_ns)), gave_up_after_ns }
 }
 
 /// A failover is only over when requests reach the new leader, and a proxy may take seconds to notice it. So this tries the next

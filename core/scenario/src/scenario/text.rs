@@ -76,7 +76,7 @@ impl Text {
 }
 
 /// True for control characters, including bidirectional text controls, which could disguise a name.
-pub(super) fn is_control(c: char) -> bool {
+pub fn is_control(c: char) -> bool {
     c.is_control() || matches!(c, '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 

@@ -88,9 +88,11 @@ fn compose(shown: &Shown, attributes: &Attributes, dispatch: &Dispatch) -> Compo
     let mut note = |attribute, error: String| {
         mistakes.extend(is_unchanged.then(|| Mistake::in_attribute(attribute, &error)));
     };
-    let line = authors_headline(shown);
-    let own = attributes.headline.as_deref().or(line).filter(|_| is_unchanged);
-    let own = own.and_then(|text| figure.fill(text).map_err(|error| note("headline", error)).ok());
+    let own = match attributes.headline.as_deref() {
+        _ if !is_unchanged => None,
+        Some(text) => figure.fill(text).map_err(|error| note("headline", error)).ok(),
+        None => authors_headline(shown).map(|words| figure.fill_known(words)),
+    };
     let pictures = attributes.picture.as_ref().and_then(|name| {
         figure.pictures(name, attributes.has_key()).map_err(|error| note("picture", error)).ok()
     });

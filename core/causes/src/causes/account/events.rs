@@ -1,6 +1,6 @@
 //! Finds the events that happen to nobody. Each kind of event has to show its effect in the trace.
 
-use super::{idle_in_plot, panes, setups, takeover::Takeover};
+use super::{idle_in_plot, judged_run, panes, setups, takeover::Takeover};
 use crate::causes::requests;
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
@@ -110,7 +110,8 @@ pub fn idle_events(scenario: &Scenario, play: &dyn Fn(usize, &Scenario) -> Optio
     let (script, mut all) = (scenario.experiment().script_lines(), Vec::new());
     let setups = setups(scenario);
     for (at, setup) in setups.iter().enumerate().filter(|_| !script.is_empty()) {
-        let (panes, experiment) = (panes(setup), setup.experiment());
+        let experiment = setup.experiment();
+        let panes = judged_run(setup).map_or_else(|| panes(setup), |pane| [pane].into());
         let mut idle = if setup.plot_pane().is_some() {
             idle_in_plot(setup)
         } else if experiment.traits().pane.is_some_and(|pane| panes.contains(&pane)) {

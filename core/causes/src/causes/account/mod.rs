@@ -8,6 +8,7 @@ mod takeover;
 
 pub use events::{Idle, IdleEvent, idle_events, idle_in};
 pub use plot::{IdleLine, idle_in_plot, idle_lines};
+pub(super) use settings::is_idle_for;
 pub use settings::{Unused, is_idle, is_left_out, unused, unused_settings};
 
 use super::expect::judge;
@@ -17,12 +18,11 @@ use quorate_model::{
     util::Named,
 };
 
-/// The views whose simulations a setup runs, whatever is shown: that of its requests, its subjects, and those that answer its
-/// expectations.
-fn simulated_panes(setup: &Scenario) -> Vec<Pane> {
-    let judges = judges(setup);
-    let own = if setup.has_requests() { setup.experiment().traits().pane } else { None };
-    all_panes().filter(|pane| Some(*pane) == own || setup.is_about(*pane) || judges.contains(pane)).collect()
+/// The view of the run that decides whether events happen, if a setup has requests and expectations. No other view may excuse an
+/// event then, because that would change an answer.
+pub(super) fn judged_run(setup: &Scenario) -> Option<Pane> {
+    let is_judged = setup.has_requests() && setup.has_expectations() && setup.plot_pane().is_none();
+    setup.experiment().traits().pane.filter(|_| is_judged)
 }
 
 /// The views that a setup reaches: those that are shown, and those that answer its expectations.

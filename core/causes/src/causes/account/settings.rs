@@ -1,11 +1,11 @@
 //! Finds the settings that reach neither a simulation nor a view.
 
-use super::{panes, setups, simulated_panes};
+use super::{judge, panes, setups};
 use alloc::{string::String, vec::Vec};
 use quorate_model::{
     real_systems::SystemConfig,
     results::{inputs, picture_inputs},
-    scenario::{Fields, Mention, Pane, Part, PlacementKind, Scenario, Setting, key},
+    scenario::{Expectation, Fields, Mention, Pane, Part, PlacementKind, Scenario, Setting, key},
 };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,10 +20,27 @@ pub fn unused(scenario: &Scenario, line: &Mention) -> Option<Unused> {
     unused_by(scenario, line, &is_shown)
 }
 
-/// True if a line could have changed an answer, but doesn't reach the run. With requests, it makes no difference whether a picture
-/// takes the line.
+/// True if a line could have changed one of the answers, but doesn't reach its run.
 pub fn is_idle(scenario: &Scenario, line: &Mention) -> bool {
-    let is_used = if scenario.has_requests() { is_simulated } else { is_shown };
+    misses_run(scenario, line)
+        && scenario.expectations().iter().any(|expectation| is_idle_for(scenario, line, expectation))
+}
+
+/// True if a line [that misses the run](unused_settings) also misses the simulation that answers this expectation. With requests, it
+/// makes no difference whether a picture or another expectation takes the line.
+pub(in crate::causes) fn is_idle_for(scenario: &Scenario, line: &Mention, expectation: &Expectation) -> bool {
+    let is_judged = |setup: &Scenario, line: &Mention| is_simulated(setup, line, judge(setup, expectation));
+    !scenario.has_requests() || unused_by(scenario, line, &is_judged).is_some()
+}
+
+fn misses_run(scenario: &Scenario, line: &Mention) -> bool {
+    let is_used = |setup: &Scenario, line: &Mention| {
+        if scenario.has_requests() {
+            is_simulated(setup, line, setup.experiment().traits().pane)
+        } else {
+            is_shown(setup, line)
+        }
+    };
     unused_by(scenario, line, &is_used) == Some(Unused::OfRun)
 }
 
@@ -61,9 +78,9 @@ fn unused_by(
     Some(if is_label == Some(true) { Unused::OfPicture } else { Unused::OfRun })
 }
 
-fn is_simulated(setup: &Scenario, line: &Mention) -> bool {
+fn is_simulated(setup: &Scenario, line: &Mention, pane: Option<Pane>) -> bool {
     let differ = |pane, pair: [&Scenario; 2]| inputs::tells_apart(pane, pair.map(Scenario::setups));
-    reaches(setup, line, &simulated_panes(setup), &differ)
+    reaches(setup, line, pane.as_slice(), &differ)
 }
 
 fn is_shown(setup: &Scenario, line: &Mention) -> bool {
@@ -108,11 +125,12 @@ fn reaches(
     })
 }
 
-/// The lines of a scenario's address that could have changed an answer, but aren't used.
+/// The lines of a scenario's address that could have changed an answer, but miss the run of its requests. Without
+/// requests, they miss every view.
 pub fn unused_settings(scenario: &Scenario) -> Vec<Mention> {
     let mut lines = written(scenario);
     lines.extend(scenario.experiment().stated().iter().cloned());
-    lines.into_iter().filter(|line| is_idle(scenario, line)).collect()
+    lines.into_iter().filter(|line| misses_run(scenario, line)).collect()
 }
 
 /// True if a text has this line, but its address doesn't show it, as when it repeats a default.

@@ -1,9 +1,18 @@
 //! Writes the lines of a challenge.
 
-use crate::notation::{cast::Cast, quantity::atom_text, quantity::time_text, remark::plain, token::quoted};
 use alloc::{format, string::String, vec::Vec};
-use quorate_challenge::{Attack, Budget, Choice, Measure, Price, Terms};
-use quorate_model::{consistency::Guarantee, search::Property, util::Named};
+use quorate_model::{
+    challenge::{Attack, Budget, Choice, Measure, Price, Terms},
+    consistency::Guarantee,
+    search::Property,
+    util::Named,
+};
+use quorate_reader::{
+    cast::Cast,
+    quantity::{atom_text, time_text},
+    remark::plain,
+    token::quoted,
+};
 
 fn budget(Budget { count, kinds, from_ns, to_ns, size_ns }: &Budget, step_ns: Option<u64>) -> String {
     let kinds: Vec<&str> = kinds.iter().map(|it| it.id()).collect();

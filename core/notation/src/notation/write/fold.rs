@@ -1,8 +1,8 @@
 //! Writes the lines of a script. Requests that come at a steady rate share one line, which starts with `every`.
 
-use crate::notation::{cast::Cast, quantity::time_text, series::Series, token::bare, verbs};
 use alloc::{format, string::String, vec, vec::Vec};
 use quorate_model::scenario::{ScriptLine, Verb};
+use quorate_reader::{cast::Cast, quantity::time_text, series::Series, token::bare, verbs};
 
 /// Fewer requests read better one by one.
 const MIN_REPEATS: usize = 5;

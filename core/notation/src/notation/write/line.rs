@@ -1,18 +1,16 @@
 //! Writes the lines of one setting.
 
-use crate::notation::{
-    cast::{Cast, is_id},
-    plot_setting,
-    read::{
-        intent::has_levels,
-        setting::{OTHER_FIELDS, own_name, own_names},
-    },
-    remark::plain,
-    token::{quoted, split_comment, unquoted},
-    value::{self, NONE, PER_ID},
-};
 use alloc::{format, string::String, vec, vec::Vec};
-use quorate_model::scenario::{AuthorsHeadline, Mention, NoteSubject, Scenario, Setting, key};
+use quorate_model::scenario::{AuthorsHeadline, Items, Mention, NoteSubject, Scenario, Setting, key};
+use quorate_reader::{
+    cast::{Cast, is_id},
+    plot::plot_setting,
+    remark::plain,
+    resolve::intent::has_levels,
+    setting_names::{OTHER_FIELDS, own_name, own_names},
+    token::{quoted, split_comment, unquoted},
+    value::{self, NONE},
+};
 
 /// A setting with the value that it has in a scenario, as one would type it: `read from: followers`. One with a value for each
 /// node takes several lines.
@@ -55,7 +53,7 @@ fn note_lines(scenario: &Scenario, cast: &Cast) -> Option<Vec<String>> {
 
 /// `setup` is the number of the setup that the field belongs to, or 0.
 pub(super) fn lines(scenario: &Scenario, cast: &Cast, setup: usize, field: &str, value: &str) -> Vec<String> {
-    let Some((Setting { key, names, .. }, digit)) = Setting::find(field) else {
+    let Some((Setting { key, names, items, .. }, digit)) = Setting::find(field) else {
         return OTHER_FIELDS
             .iter()
             .filter(|(key, _)| *key == field)
@@ -106,7 +104,7 @@ pub(super) fn lines(scenario: &Scenario, cast: &Cast, setup: usize, field: &str,
             vec![line("", format!("{} {}", chosen.system().id, chosen.version()).trim_end().into())]
         }
         ("set", Some(chosen), _) => chosen.changes().map(|(name, value)| of_system(name, value)).collect(),
-        _ if PER_ID.contains(key) && *key != key::NAMES && !has_empty_partition => {
+        _ if matches!(items, Items::PerOwner | Items::PerOwnerOrAll) && !has_empty_partition => {
             value.split('_').map(item).collect()
         }
         _ => vec![line("", value::write(key, value, cast, 0))],

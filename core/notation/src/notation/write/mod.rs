@@ -10,22 +10,25 @@ mod setups;
 pub use line::lines_of;
 pub use revise::{ChangedLine, changed_lines, revised};
 
-use super::{
-    BASE, Fields,
-    asking::{QUESTION, never_line},
+use super::{play, scenario_of};
+use alloc::{format, string::String, vec::Vec};
+use quorate_model::{
+    challenge::Terms,
+    scenario::{Action, Fields, Mention, PlotLine, Scenario, SchemeKind, Wanted, When, key},
+    util::OrderBy,
+};
+use quorate_reader::{
+    BASE,
     cast::Cast,
-    derived, expectation_words, plot_line,
-    quantity::time_text,
-    read::without_time,
-    scenario_of, subject,
+    derived::derived,
+    expectation::expectation_words,
+    parse::rows::without_time,
+    plot::plot_line,
+    quantity::{time_atom, time_text},
+    question::{QUESTION, never_line},
+    subject,
     token::quoted,
     value::NONE,
-};
-use alloc::{format, string::String, vec::Vec};
-use quorate_challenge::Terms;
-use quorate_model::{
-    scenario::{Action, Mention, PlotLine, Scenario, SchemeKind, Wanted, When, key},
-    util::OrderBy,
 };
 
 /// The settings that start a text. The others follow in the order of the address.
@@ -36,6 +39,13 @@ pub fn to_text(scenario: &Scenario) -> String {
     let text = draft.with_plain_names(draft.as_steps().unwrap_or_else(|| draft.text()), "");
     // An empty string would be read as an address.
     if text.is_empty() { format!("nodes: {}\n", scenario.now().nodes().len()) } else { text }
+}
+
+/// The length that a scenario's text gets without `run for`. A real system goes on until it has settled.
+fn settled_length(scenario: &Scenario, usual: String) -> String {
+    let mut fields = Fields::of(scenario);
+    fields.set(key::UNTIL, &usual);
+    fields.parse().scenario.settled_length_ns(&play).map_or(usual, |ns| time_atom(ns.into()))
 }
 
 fn asks_for_list(scenario: &Scenario) -> bool {
@@ -151,11 +161,7 @@ impl<'a> Draft<'a> {
             fields.take("s");
         }
         for (key, value) in derived(scenario, has_example) {
-            let value = if key == key::UNTIL {
-                super::settled(&Fields::of(scenario), value, &super::play)
-            } else {
-                value
-            };
+            let value = if key == key::UNTIL { settled_length(scenario, value) } else { value };
             if value == scenario.setting(key) {
                 fields.take(key);
             } else {

@@ -1,19 +1,18 @@
 //! Moves names out of the field `names`: into the list of nodes, into lines for data centres and racks, or only into the events.
 
 use super::Draft;
-use crate::notation::{
-    Fields,
-    cast::{kind, write_name},
-    read::names::{field, pairs},
-};
 use alloc::{
     format,
     string::{String, ToString},
     vec::Vec,
 };
 use quorate_model::{
-    scenario::{Node, key},
+    scenario::{Fields, Node, key},
     util::{Unit, distinct},
+};
+use quorate_reader::{
+    cast::{kind, write_name},
+    resolve::names::{field, pairs},
 };
 
 impl Draft<'_> {

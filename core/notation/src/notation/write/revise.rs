@@ -1,15 +1,16 @@
 //! Changes a text to match a scenario, and keeps the writer's comments, order and spelling where nothing has changed.
 
 use super::{Draft, fold};
-use crate::notation::{
-    plot_line,
-    quantity::time_text,
-    read::{Meaning, read, split},
-    scenario_of,
-    token::{split_any_comment, without_colours},
-};
+use crate::notation::{scenario_of, settle::settled};
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::scenario::{Scenario, ScriptLine};
+use quorate_reader::{
+    parse::lines::split,
+    plot::plot_line,
+    quantity::time_text,
+    resolve::Meaning,
+    token::{split_any_comment, without_colours},
+};
 
 struct Line {
     text: String,
@@ -24,16 +25,15 @@ pub fn revised(text: &str, scenario: &Scenario) -> String {
         .lines()
         .filter(|line| matches!(split_any_comment(line), ("", comment) if !comment.trim().is_empty()));
     let rewritten = || comments.fold(super::to_text(scenario), |all, line| all + line + "\n");
-    let analysis = read(text);
-    let Some(old) = &analysis.reading.scenario else { return rewritten() };
+    let Some(resolved) = settled(text) else { return rewritten() };
+    let outline = resolved.outline().clone();
+    let Some(old) = &resolved.into_reading().scenario else { return rewritten() };
     if old == scenario {
         return text.into();
     }
-    let meaning =
-        |number| analysis.meanings.iter().find(|(line, _)| *line == number).map(|(_, it)| it.clone());
     let mut lines: Vec<Line> = (1..)
         .zip(split(text.trim_end()))
-        .map(|(number, text)| Line { text: text.into(), meaning: meaning(number) })
+        .map(|(number, text)| Line { text: text.into(), meaning: outline.meaning(number) })
         .collect();
     let (before, after) = (Draft::of(old), Draft::of(scenario));
     change_settings(&mut lines, &before, &after);

@@ -5,6 +5,7 @@
 //! [`grammar`](super::grammar). The rules of protocols have their rows in `rule/`.
 
 mod field;
+mod items;
 pub mod key;
 mod kind;
 mod owner;
@@ -15,6 +16,7 @@ mod table;
 mod typed;
 
 pub use field::Part;
+pub use items::Items;
 pub use kind::Control;
 pub use rule::{Family, Rule, RuleId, RuleTopic};
 pub use selection::SETTINGS;
@@ -32,6 +34,8 @@ pub struct Setting {
     pub key: &'static str,
     /// The setting's names in a scenario text. The first is written, and all are read. Never remove one.
     pub names: &'static [&'static str],
+    /// Says how a text spells the value. A row that leaves it out has plain items.
+    pub items: Items,
     /// The setting's name on the page.
     pub label: &'static str,
     /// One or two sentences for the documentation.
@@ -126,6 +130,7 @@ macro_rules! settings {
     ($($ROWS:ident {$(
         $KEY:ident in $Part:ident $(: $Value:ty)? {
             names: $names:expr,
+            $(items: $items:ident,)?
             label: $label:literal,
             help: $help:literal,
             default: $default:expr,
@@ -136,6 +141,7 @@ macro_rules! settings {
         $(const $ROWS: &[Setting] = &[$(Setting {
             key: key::$KEY,
             names: $names,
+            items: crate::scenario::settings::items_or_plain!($($items)?),
             label: $label,
             help: $help,
             default: $default,
@@ -151,6 +157,16 @@ macro_rules! settings {
     };
 }
 use settings;
+
+macro_rules! items_or_plain {
+    () => {
+        crate::scenario::Items::Plain
+    };
+    ($items:ident) => {
+        crate::scenario::Items::$items
+    };
+}
+use items_or_plain;
 
 #[cfg(test)]
 mod tests {

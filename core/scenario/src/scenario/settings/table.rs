@@ -116,6 +116,7 @@ settings! {
         }
         NAMES in Setups {
             names: &["names", "name"],
+            items: Names,
             label: "Names",
             help: "Your own names for nodes, racks, data centres, regions and clients: `n1.alice_r2.cellar_c1.Ann`.",
             default: "none",
@@ -146,6 +147,7 @@ settings! {
         }
         WEIGHTS in Setups {
             names: &["capacity"],
+            items: PerOwner,
             label: "Capacities",
             help: "In percent of a normal node. A node with 200 gets twice as many tokens: `n1.200`.",
             default: "none",
@@ -194,6 +196,7 @@ settings! {
         }
         TOKENS in Setups {
             names: &["tokens", "token"],
+            items: PerOwner,
             label: "Chosen tokens",
             help: "Positions on the ring that you choose, in degrees or as hash values: `n1.90deg.270deg`.",
             default: "none",
@@ -213,6 +216,7 @@ settings! {
         }
         SPLITS in Setups {
             names: &["split points"],
+            items: Keys,
             label: "Split points",
             help: "The keys at which a new range starts: `g_p` makes three ranges.",
             default: "none",
@@ -221,6 +225,7 @@ settings! {
         }
         ASSIGN in Setups {
             names: &["custom placement"],
+            items: PerOwner,
             label: "Custom placement",
             help: "Puts each partition on the nodes that you choose, the leader first: `p1.n1.n2_p2.n2.n3`.",
             default: "none",
@@ -237,6 +242,7 @@ settings! {
         }
         RF in Setups {
             names: &["copies", "replicas", "replication factor", "n"],
+            items: PerOwner,
             label: "Copies of each key",
             help: "How many copies there are, in total or per data centre: `d1.3_d2.2`. With NetworkTopologyStrategy, a single number applies to each data centre.",
             default: "3",
@@ -253,6 +259,7 @@ settings! {
         }
         DOWN in Setups {
             names: &["down", "stopped"],
+            items: Nodes,
             label: "Stopped",
             help: "Nodes, racks, data centres and regions that are down: `r1-n4`.",
             default: "none",
@@ -308,6 +315,7 @@ settings! {
         }
         EDITS in Setups: Vec<OfflineEdit> {
             names: &["edits"],
+            items: Verbatim,
             label: "Edits",
             help: "Changes to the copies `a` and `b`, in order: `a.like`, `a.add.jam`, `b.remove.milk`, `b.type.3.l`, `b.erase.0`, and `sync`. Both start with 2 likes, milk and eggs, and the text “helo”.",
             default: FIRST_EDITS,
@@ -351,6 +359,7 @@ settings! {
     RUN {
         LEARNERS in Setups: Vec<NodeId> {
             names: &["learners"],
+            items: Nodes,
             label: "Learners",
             help: "Servers that copy the log, but don’t vote: `n4_n5`.",
             default: "none",
@@ -359,6 +368,7 @@ settings! {
         }
         WITNESSES in Setups: Vec<NodeId> {
             names: &["witnesses"],
+            items: Nodes,
             label: "Witnesses",
             help: "Servers that vote, but keep no data and never lead: `n3`.",
             default: "none",
@@ -367,6 +377,7 @@ settings! {
         }
         FIRST in Setups: Option<NodeId> {
             names: &["first leader", "leader", "primary", "initial leader"],
+            items: Nodes,
             label: "First leader",
             help: "The node that leads first, if all nodes have all keys: `n2`. With Raft and Paxos, it asks for votes as soon as the run starts. With Zab, it counts as having the highest id. With a group for each partition, this applies to the first group.",
             default: "none",
@@ -375,6 +386,7 @@ settings! {
         }
         FIRST_GROUP in Setups: Option<Text> {
             names: &["first group"],
+            items: Keys,
             label: "First group",
             help: "With a group for each partition: the key whose group the first leader, roles such as “the leader”, and changes of members are about. Without this line, it is the key to follow. `none` is the first key that is requested.",
             default: "none",
@@ -537,6 +549,7 @@ settings! {
         }
         LINK in Setups {
             names: &["latency", "network latency", "network delay", "delay", "link latency", "message delay"],
+            items: PerOwnerOrAll,
             label: "One-way latency",
             help: "Of all links, and of single ones: `all.exp.2ms_n1.n2.const.80ms`. `all.rtt.2ms.8ms.40ms` has your own round trips: the median, the 95th and the 99th percentile.",
             default: "all.const.1ms",
@@ -559,6 +572,7 @@ settings! {
         }
         SKEW in Setups {
             names: &["clock skew"],
+            items: PerOwner,
             label: "Clock skew",
             help: "How far the clocks of nodes and clients are ahead, or behind: `n1.30ms_c2.-5ms`.",
             default: "none",
@@ -572,6 +586,7 @@ settings! {
         }
         DRIFT in Setups {
             names: &["clock drift"],
+            items: PerOwner,
             label: "Clock drift",
             help: "How much too fast the clocks of nodes run, or too slow, in millionths: `n1.200_n2.-50`.",
             default: "none",
@@ -583,6 +598,7 @@ settings! {
         }
         DISK in Setups {
             names: &["disk latency", "fsync time"],
+            items: PerOwnerOrAll,
             label: "Disk latency",
             help: "How long it takes to save a write, on all nodes and on single ones: `all.1ms_n2.9ms`.",
             default: "all.1ms",
@@ -594,6 +610,7 @@ settings! {
         }
         APPLY in Setups {
             names: &["apply time"],
+            items: PerOwnerOrAll,
             label: "Time to apply",
             help: "How long a follower needs to apply one log entry, on all nodes and on single ones: `all.100us_n2.20ms`. Reads see only what is applied.",
             default: "all.100us",
@@ -705,6 +722,7 @@ settings! {
         }
         DO in Setups {
             names: &["events"],
+            items: Verbatim,
             label: "Events",
             help: "Requests and failures, each with its time in milliseconds: `100.put.x.1_150.kill.n3`. A node can be named by its role: `kill.leader`, `pause.follower`.",
             default: "none",
@@ -719,6 +737,7 @@ settings! {
         }
         PLOT in Setups: Vec<PlotLine> {
             names: &["plot"],
+            items: Verbatim,
             label: "Your traffic, move or payment",
             help: "The sentences of a text about partitioning, each with its time: `0.all.reads.1600_30s.key.diva.reads.2000_60s.split`.",
             default: "none",
@@ -790,6 +809,7 @@ settings! {
         }
         KPRE in Setups {
             names: &["key prefix"],
+            items: TextFirst,
             label: "Keys start with",
             help: "The start of each generated key.",
             default: "user-3A",
@@ -806,6 +826,7 @@ settings! {
         }
         FILE in Setups {
             names: &["key file"],
+            items: Verbatim,
             label: "Your own keys",
             help: "How many there are, and their checksum. The keys never leave your browser: `3.00c0ffee00c0ffee`.",
             default: "none",
@@ -814,6 +835,7 @@ settings! {
         }
         PICK in View: Option<Text> {
             names: &["key to follow"],
+            items: Keys,
             label: "Key to follow",
             help: "The page shows where this key is stored. Without one, it marks `user:42`.",
             default: "none",
@@ -826,6 +848,7 @@ settings! {
         }
         NAMED in View: Vec<Text> {
             names: &["keys to follow"],
+            items: Keys,
             label: "Keys to follow",
             help: "Up to 12 keys, such as `Alice_Bob`. The picture shows where each way of partitioning puts them, and what moves.",
             default: "none",
@@ -850,6 +873,7 @@ settings! {
         }
         LEVEL in Setups {
             names: &["consistency level"],
+            items: WithNodes,
             label: "Consistency level",
             help: "How many copies must answer a request. Local levels also name the client’s data centre: `local-quorum.d2`.",
             default: "quorum",
@@ -974,6 +998,7 @@ settings! {
         }
         COUNTS in Setups: Vec<(Text, u32)> {
             names: &["key counts"],
+            items: TextFirst,
             label: "Your keys and counts, like a.90_b.10",
             help: "With `load=listed`, the surge is divided in these proportions: `swift.2000_dan.5`.",
             default: "none",
@@ -1161,6 +1186,7 @@ settings! {
         }
         OPS in Setups: Vec<(u64, RangeChange)> {
             names: &["range changes"],
+            items: WithNodes,
             label: "Changes by hand",
             help: "Each has a time and a position among the keys: `60s.split.40pct_90s.move.40pct.n2_120s.merge.40pct`. `700s.drop.20pct` deletes everything before the position.",
             default: "none",
@@ -1169,6 +1195,7 @@ settings! {
         }
         PINS in Setups: Vec<(u32, NodeId)> {
             names: &["pinned customers"],
+            items: WithNodes,
             label: "Customers placed by hand",
             help: "Each with its rank by size, and its node: `1.n4_7.n3`.",
             default: "none",
@@ -1471,6 +1498,7 @@ settings! {
         }
         NOTES in View: Vec<(NoteSubject, String)> {
             names: &["notes"],
+            items: TextSecond,
             label: "Notes",
             help: "Your words at a node or a client: `n3.Backups_c1.Ann`. A text has a line such as `note West: Backups` for each.",
             default: "none",
@@ -1479,6 +1507,7 @@ settings! {
         }
         SAY in View: Vec<(u64, String)> {
             names: &["captions"],
+            items: TextSecond,
             label: "Captions",
             help: "Each has its time, and is shown until the next one: `25.Saved_30.Crash`.",
             default: "none",
@@ -1522,6 +1551,7 @@ settings! {
         }
         LABELS in View: Vec<(usize, String)> {
             names: &["setup names"],
+            items: TextSecond,
             label: "Names of the setups",
             help: "Each has the number of its setup: `1.Fast_2.Safe`.",
             default: "none",
@@ -1530,6 +1560,7 @@ settings! {
         }
         EXPECT in Questions: Vec<Expectation> {
             names: &["expectations"],
+            items: Verbatim,
             label: "Expected results",
             help: "The page says whether each is met. One may start with the number of a setup: `no.lost-write_2.yes.linearizable_yes.read.x.1`.",
             default: "none",

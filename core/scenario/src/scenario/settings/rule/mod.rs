@@ -54,6 +54,7 @@ macro_rules! rules {
             key: $KEY:ident,
             value: $Value:ty,
             names: $names:expr,
+            $(items: $items:ident,)?
             label: $label:literal,
             help: $help:literal,
             default: $default:literal,
@@ -84,6 +85,7 @@ macro_rules! rules {
         $(pub(in crate::scenario::settings) const $ROWS: &[Setting] = &[$(Setting {
             key: key::$KEY,
             names: $names,
+            items: crate::scenario::settings::items_or_plain!($($items)?),
             label: $label,
             help: $help,
             default: $default,

@@ -49,6 +49,7 @@ rules! {
             key: ACK,
             value: leader_follower::Ack,
             names: &["acknowledge", "acknowledgement"],
+            items: WithNodes,
             label: "Confirm a write when it is",
             help: "When the leader tells the client that a write succeeded. You can list the followers that count: `any.1.n2-n3` waits for one of them, `first.1.n2-n3` for the first one that is connected, and `remote-apply.first.1.n2-n3` until that one has applied the write.",
             default: "async",

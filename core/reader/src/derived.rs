@@ -1,0 +1,74 @@
+//! The fields that a text gets without a line for them: its view, its length, and the layout of its system.
+
+use crate::{
+    protocol::leaderless::Conflict,
+    quantity,
+    scenario::{Method, Pane, Scenario, SchemeKind, key, setting},
+    subject,
+    util::{Named, limit},
+};
+use alloc::{format, string::String, vec::Vec};
+
+/// The fields that follow from the rest of a text. An example brings its own.
+pub fn derived(scenario: &Scenario, has_example: bool) -> Vec<(&'static str, String)> {
+    if let Some(pane) = scenario.plot_pane() {
+        let until = quantity::time_atom(scenario.usual_length_ns().into());
+        let own = [("show", pane.id().into()), ("until", until)];
+        return own.into_iter().chain(scenario.plot_fields()).collect();
+    }
+    if has_example {
+        // A system that elects its leaders asks for the view of elections, which must not replace hot spots.
+        let is_about_load =
+            scenario.example().shows(Pane::Load) && scenario.experiment().traits().has_elections;
+        let view = is_about_load.then(|| ("show", scenario.example().setting(key::SHOW)));
+        return view.into_iter().filter(|_| scenario.has_system()).collect();
+    }
+    let (cluster, experiment, layout) = (scenario.now(), scenario.experiment(), scenario.system_layout());
+    let has_sites =
+        cluster.sites().len() > 1 || cluster.off().next().is_some() || cluster.scheme() != SchemeKind::Ring;
+    let view = match experiment.traits().pane {
+        _ if let Some(pane) = subject::view(scenario, &[]) => pane.id(),
+        Some(Pane::Raft) => "raft",
+        Some(Pane::Leaders) => "leaders",
+        _ if scenario.is_played() => "time",
+        _ if has_sites || !layout.is_empty() => "racks",
+        _ => "ring",
+    };
+    let own = [("show", view.into()), ("until", quantity::time_atom(scenario.usual_length_ns().into()))];
+    // Two schemes that go through one change of nodes differ in which keys move.
+    let is_about_moves = scenario.other().is_some_and(|other| other.scheme() != cluster.scheme())
+        && scenario.before().nodes() != cluster.nodes()
+        && cluster.sites().len() == 1
+        && !scenario.is_played();
+    let keys = is_about_moves.then(|| ("keyview", "on".into()));
+    let needs = site_per_node(scenario, false).into_iter().chain(room_to_move(scenario));
+    layout.into_iter().chain(own).chain(keys).chain(needs).collect()
+}
+
+/// Several leaders need a data centre each. If a text only names or counts its nodes, each node is one. Galera has a
+/// leader on every node anyway. `has_line` tells `nodes: 3` from the default.
+pub(crate) fn site_per_node(scenario: &Scenario, has_line: bool) -> Option<(&'static str, String)> {
+    let count = scenario.setting(key::NODES).parse().ok().filter(|it| (2..=limit::MULTI_DCS).contains(it))?;
+    let is_given =
+        has_line || scenario.has_system() || count != 3 || scenario.setting(key::NAMES).starts_with("n1.");
+    let is_multi = scenario.experiment().traits().has_leader_per_dc
+        && !(scenario.has_system() && scenario.get(setting::CONFLICT) == Conflict::Certify);
+    (is_given && is_multi && scenario.get(setting::RACKS) == 1).then(|| ("dcs", format!("{count}")))
+}
+
+/// Our default load is meant for hot spots, and overloads the one node of a move. So that node gets the capacity of the examples.
+fn room_to_move(scenario: &Scenario) -> Option<(&'static str, String)> {
+    if !scenario.shows(Pane::Moving) {
+        return None;
+    }
+    let (blank, nodes) = (scenario.example(), scenario.now().nodes().len() as u32);
+    let (usual, serving) = (blank.load(), if scenario.moving().method == Method::Dual { nodes } else { 1 });
+    let is_overloaded =
+        scenario.load().rate == usual.rate && usual.rate > usual.capacity.saturating_mul(serving);
+    is_overloaded.then(|| ("cap", "50000".into()))
+}
+
+/// True if a setup with a cluster of its own needs a mode too, because something happens on that cluster.
+pub fn is_played(scenario: &Scenario) -> bool {
+    scenario.experiment().traits().is_simulated() && scenario.is_played()
+}
