@@ -65,10 +65,11 @@ function show(answer) {
   failure.hidden = isReady = true;
   // Ignore replies to older messages, which would undo the reader's more recent input.
   if (isLatest) {
-    tool.classList.remove("starting", "other");
     const focused = document.activeElement;
     patch(tool, answer.elements, unsent);
+    // A link that leads on has no screen of its own, so the page keeps loading until it has arrived.
     const moved = tool.querySelector("a[data-forward]");
+    for (const name of ["starting", "other"]) tool.classList.toggle(name, moved !== null);
     if (moved) return location.replace(moved.href);
     if (answer.command?.[0] !== "focus" && (focused.disabled || !focused.isConnected)) focusHeadline();
   }

@@ -84,7 +84,7 @@ impl ToolPage {
             files: self.files,
             html: templates.fill(
                 "tool.html",
-                context! { program => self.name, live => Value::from_safe_string(live) },
+                context! { program => self.name, title => self.title, live => Value::from_safe_string(live) },
             )?,
         })
     }

@@ -188,6 +188,9 @@ const WATCH: &str = "window.moved = []; new PerformanceObserver(list => moved.pu
 const SCROLL: &str = "for (let y = 0; y < document.body.scrollHeight; y += innerHeight) { \
     scrollTo(0, y); await new Promise(requestAnimationFrame); }";
 
+/// Only `break/` forwards. It leads to "What can go wrong?", which forwards once more, and then searches for its story.
+const HAS_ARRIVED: &str = "document.querySelector('.symptom-story .scene')";
+
 const SMALLEST_PHONE: u32 = 320;
 
 /// Checks every page at one width: no layout shifts, no horizontal scrolling, no console messages, and no axe findings. Each
@@ -205,11 +208,19 @@ fn all_pages_are_fine(width: u32, theme: Theme, turn: usize) -> Outcome {
         if !is_new_kind && !bulk::is_sampled(number + turn, 12) {
             continue;
         }
-        page.go(&format!("{}{}", site()?.url(), path.trim_start_matches('/')))?;
+        let url = format!("{}{}", site()?.url(), path.trim_start_matches('/'));
+        page.go(&url)?;
         let check = || -> Outcome {
+            let is_forwarded = page.url()? != url;
+            if is_forwarded {
+                page.wait("the page that it forwards to", HAS_ARRIVED)?;
+            }
             page.js_async(SCROLL)?;
             page.settle()?;
-            assert_eq!(page.js("return moved")?, json!([]), "{path} at {width} pixels");
+            // The answer to a link can't come with the page. It grows while it is computed.
+            if !is_forwarded {
+                assert_eq!(page.js("return moved")?, json!([]), "{path} at {width} pixels");
+            }
             assert_eq!(page.console()?, Vec::<String>::new(), "{path}");
             let dead = "return [...document.querySelectorAll('a[href^=\"#\"]')].map(link => link.hash.slice(1)) \
                 .filter(id => id && !id.includes('=') && !document.getElementById(id))";
