@@ -1,5 +1,6 @@
 // Makes a lesson's figures interactive. They also work as static pictures without this script. The wasm loads while the reader
 // reads, as soon as a figure comes near. Any input before then is applied once it has loaded.
+import { forgetFigures, keepFigure, keptAddress } from "./kept-figures.js";
 import { filesOfViews, savesData } from "./needs.js";
 import { patch } from "./patch.js";
 import { listenToStage, runStage } from "./theatre.js";
@@ -46,20 +47,26 @@ function dropEngine() {
 
 const open = (figure) => once(figures, figure, async ({ dataset }) => {
   const live = await blankFigure(dataset.scope);
-  live.go_to(dataset.figure);
+  live.go_to(keptAddress(figure) ?? dataset.figure);
   if (!live.address()) throw new Error("The site was updated, and doesn't know this figure any more");
   return live;
 });
 
-async function use(figure, { dataset: { control: name }, value }) {
-  const headline = figure.querySelector("figcaption p"), before = headline.textContent;
+/**
+ * Draws a figure again, after `change` has had its turn.
+ * @param {HTMLElement} figure
+ * @param {(live: import("./theatre.js").Live) => void} [change]
+ */
+async function redraw(figure, change) {
+  const headline = figure.querySelector("figcaption p");
   figure.ariaBusy = "true";
   try {
-    const live = await open(figure);
-    live.use_control(name, value);
+    const live = await open(figure), keep = () => keepFigure(figure, live.address());
+    change?.(live);
     patch(figure, live.elements());
     labelPlayer(figure);
-    runStage(figure, live, restart);
+    keep();
+    runStage(figure, live, restart).then(keep);
   } catch (error) {
     if (error instanceof WebAssembly.RuntimeError) restart();
     headline.textContent = "This could not be loaded. Try again, or check that your browser allows WebAssembly.";
@@ -67,6 +74,14 @@ async function use(figure, { dataset: { control: name }, value }) {
     throw error;
   } finally {
     figure.ariaBusy = null;
+  }
+}
+
+async function use(figure, { dataset: { control: name }, value }) {
+  const headline = figure.querySelector("figcaption p"), before = headline.textContent;
+  try {
+    await redraw(figure, (live) => live.use_control(name, value));
+  } finally {
     if (headline.textContent !== before) announcer.textContent = headline.textContent;
   }
   light(figure.closest("section"));
@@ -92,6 +107,7 @@ function whenNear(element, work) {
 function restart() {
   dropEngine();
   figures.clear();
+  forgetFigures();
 }
 
 // Starts or stops the player, which moves the slider through the run.
@@ -136,6 +152,7 @@ for (const figure of document.querySelectorAll("figure.live")) {
   const prepare = () => open(figure).catch(() => {});
   for (const name of ["pointerenter", "focusin"]) figure.addEventListener(name, prepare);
   if (!savesData()) whenNear(figure, prepare);
+  if (keptAddress(figure)) redraw(figure);
   listenToStage(figure, (control, value) => use(figure, { dataset: { control }, value }));
   figure.addEventListener("input", ({ target }) => use(figure, target));
   figure.addEventListener("click", ({ target }) => {

@@ -33,6 +33,8 @@ function update(element, [tag, list, children], typing) {
   // Once the reader has used a control, the browser ignores its attributes.
   if (tag === "select") element.selectedIndex = Math.max(0, [...element.options].findIndex((option) => option.defaultSelected));
   else if (tag === "input" && ["checkbox", "radio"].includes(element.type)) element.checked = element.defaultChecked;
+  // A slider whose move was refused goes back to the value that the picture shows.
+  else if (element.type === "range") element.value = element.defaultValue;
   else if (before !== content(element) && element !== typing && element.type !== "file") element.value = element.defaultValue;
 }
 

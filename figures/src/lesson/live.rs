@@ -8,7 +8,11 @@ use crate::{
     tool::{Command, Tool},
 };
 
-/// A figure that the reader is using. `www/lesson.js` passes it the `data-figure` of [`Figure::html`] as its address.
+/// In an address, this line follows the figure's own fields. After it come the fields that say where the reader has left it.
+const CHANGES: &str = "---\n";
+
+/// A figure that the reader is using. `www/lesson.js` passes it the `data-figure` of [`Figure::html`] as its address, or the
+/// address that it had when the reader left the page.
 pub struct LiveFigure {
     toolkit: &'static Toolkit,
     /// `None` until valid fields have arrived.
@@ -39,6 +43,36 @@ impl Shown {
         Shown { figure, scene, theatre, is_pressed: false, is_ticking: false, refusal: None }
     }
 
+    /// The fields `scenario`, `pressed` and `row`, as far as they differ from the start.
+    fn changes(&self) -> String {
+        let scenario = self.scene.scenario();
+        let is_edited = scenario != self.figure.start.scenario();
+        let row = self.theatre.as_ref().and_then(|theatre| theatre.chosen_row());
+        let lines = [
+            is_edited.then(|| ["scenario: ", &scenario.params(), "\n"].concat()),
+            self.is_pressed.then(|| "pressed: yes\n".into()),
+            row.map(|row| format!("row: {row}\n")),
+        ];
+        lines.into_iter().flatten().collect()
+    }
+
+    /// Goes to where [`Shown::changes`] says. Stays at the start if this version of the site can't read that.
+    fn resume(&mut self, changes: &Fields) {
+        if let Some(address) = changes.get("scenario") {
+            let parsed = self.scene.toolkit.vocabulary.parse(address);
+            if !parsed.problems.is_empty() {
+                return;
+            }
+            self.scene = self.scene.next(parsed.scenario);
+            self.theatre = self.figure.theatre(&self.scene);
+        }
+        self.is_pressed = changes.get("pressed").is_some();
+        let row = changes.get("row").and_then(|row| row.parse().ok());
+        if let Some((theatre, row)) = self.theatre.as_mut().zip(row) {
+            theatre.take(Input::Step(row), self.scene.scenario());
+        }
+    }
+
     /// The error is a message for the reader.
     fn take(&mut self, control: &str, value: &str) -> Result<(), String> {
         let input = Input::read(control, value);
@@ -60,13 +94,19 @@ impl Shown {
 }
 
 impl Tool for LiveFigure {
-    fn go_to(&mut self, fields: &str) {
+    fn go_to(&mut self, address: &str) {
+        let (fields, changes) = address.split_once(CHANGES).unwrap_or((address, ""));
         let figure = Fields::read(fields).and_then(|fields| Figure::with(self.toolkit, &fields));
         self.shown = figure.ok().map(Shown::new);
+        if let Some((shown, changes)) = self.shown.as_mut().zip(Fields::read(changes).ok()) {
+            shown.resume(&changes);
+        }
     }
 
     fn address(&self) -> String {
-        self.shown.as_ref().map_or_default(|shown| shown.figure.fields.text())
+        let Some(shown) = &self.shown else { return String::new() };
+        let (fields, changes) = (shown.figure.fields.text(), shown.changes());
+        if changes.is_empty() { fields } else { fields + CHANGES + &changes }
     }
 
     fn use_control(&mut self, name: &str, value: &str) -> Option<Command> {

@@ -266,17 +266,23 @@ fn argument<'a>(known: &str, name: &'a str) -> Option<&'a str> {
     name.strip_prefix(known).filter(|rest| rest.is_empty() != known.ends_with(' '))
 }
 
+/// A slider, a list or a text field. Browsers must not restore its value on the way back, because that wouldn't redraw the picture.
+fn field(tag: &'static str, control: &str) -> Element {
+    Element::new(tag).with("data-control", control.to_owned()).with("autocomplete", "off")
+}
+
 /// Renders a control as HTML. `www/lesson.js` passes its name and value to the WebAssembly.
 fn control(name: &str, widget: Widget) -> Element {
-    let named = |tag| Element::new(tag).with("data-control", name.to_owned());
-    let button = |text: String| named("button").with("type", "button").with_text(text);
+    let button = |text: String| {
+        Element::new("button").with("data-control", name.to_owned()).with("type", "button").with_text(text)
+    };
     let words = |text: String| Element::new("span").with_text(text);
     match widget {
         Widget::Button(choice) => button(choice.label),
         Widget::Choices { look: look @ (Look::Slider | Look::Player), label, chosen, choices } => {
             let value = choices.get(chosen).map_or_else(String::new, |choice| choice.label.clone());
             let text = format!("{label}: {value}");
-            let input = named("input")
+            let input = field("input", name)
                 .with("type", "range")
                 .with("min", "0")
                 .with("max", (choices.len().max(1) - 1).to_string())
@@ -307,11 +313,12 @@ fn control(name: &str, widget: Widget) -> Element {
                 let option = Element::new("option").with("value", at.to_string()).with_text(choice.label);
                 if at == chosen { option.with("selected", "") } else { option }
             };
-            let list = named("select").children(choices.into_iter().enumerate().map(option));
+            let list = field("select", name).children(choices.into_iter().enumerate().map(option));
             Element::new("label").child(words(label)).child(list)
         }
         Widget::Field { label, value, .. } => {
-            let input = named("input").with("type", "text").with("maxlength", "32").with("value", value);
+            let input =
+                field("input", name).with("type", "text").with("maxlength", "32").with("value", value);
             Element::new("label").child(words(label.into())).child(input)
         }
     }

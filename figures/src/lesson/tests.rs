@@ -361,3 +361,24 @@ fn widgets_keep_their_released_controls_and_numbers() {
     let numbers = NUMBERS.split('|').filter(|name| offered().all(|it| it.name != *name));
     assert_eq!(controls.chain(numbers).collect::<Vec<_>>(), [""; 0]);
 }
+
+#[test]
+fn a_figure_comes_back_from_its_address() {
+    let drawn = |live: &LiveFigure| live.elements().iter().map(to_html).collect::<String>();
+    let ring = "scenario: v=2&s=quarter&rf=1\nheadline: D joined.\ncontrols: key, remove D, tokens";
+    let uses: [(&str, &[(&str, &str)]); 4] = [
+        (ring, &[("tokens", "3"), ("remove D", "")]),
+        (ring, &[("key", "--- \"b")]),
+        (STAGED, &[("stage step", "0")]),
+        (STAGED, &[("stage press", "n1"), ("stage step", "1")]),
+    ];
+    for (block, controls) in uses {
+        let (mut used, mut returned) = (live(block), live(block));
+        for (control, value) in controls {
+            used.use_control(control, value);
+        }
+        assert_ne!(drawn(&returned), drawn(&used), "{controls:?}");
+        returned.go_to(&used.address());
+        assert_eq!(drawn(&returned), drawn(&used), "{controls:?}");
+    }
+}

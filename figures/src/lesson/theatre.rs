@@ -3,7 +3,7 @@
 //! Figures know it only as a [`Theatre`], so lessons without a stage don't download one.
 
 use super::{
-    Scene,
+    Scene, field,
     picture::{NARROW, WIDE, script_pins},
 };
 use crate::{
@@ -70,6 +70,9 @@ pub(super) trait Theatre {
 
     /// The outcome of the request that the reader has made last, unless they have pressed something else since.
     fn answer(&self) -> Option<&str>;
+
+    /// The row that the reader has stepped or played to. `None` while the stage shows its opening still.
+    fn chosen_row(&self) -> Option<usize>;
 
     /// Returns the edits of a press, if the input completes one.
     fn take(&mut self, input: Input<'_>, scenario: &Scenario) -> Option<Vec<Edit>>;
@@ -173,9 +176,8 @@ impl Show {
     fn player(&self) -> Element {
         let (row, count) = (self.stage.row(self.playhead).unwrap_or(0), self.stage.cues().len());
         let play = button("stage play", if self.is_playing { "Pause" } else { "Play" }.into());
-        let slider = Element::new("input")
+        let slider = field("input", "stage step")
             .with("type", "range")
-            .with("data-control", "stage step")
             .with("min", "0")
             .with("max", self.last_row().to_string())
             .with("value", row.to_string())
@@ -243,6 +245,10 @@ impl Theatre for Show {
 
     fn answer(&self) -> Option<&str> {
         Some(&self.stage.cues()[self.answer_row?].sentence)
+    }
+
+    fn chosen_row(&self) -> Option<usize> {
+        (!self.is_opening).then(|| self.stage.row(self.playhead).unwrap_or(0))
     }
 
     fn take(&mut self, input: Input<'_>, scenario: &Scenario) -> Option<Vec<Edit>> {
