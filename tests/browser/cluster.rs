@@ -56,7 +56,6 @@ fn a_link_with_replaced_names_gives_the_same_answer() -> Outcome {
     let shared = Page::blank()?;
     shared.go(&copied(&page)?)?;
     settle(&shared)?;
-    choose(&shared, "fail", "rack.1")?;
     wait_for_headline(&shared, WITHOUT_RACK)?;
     assert!(page.find("#tool")?.text()?.contains("orders"));
     assert!(!shared.find("#tool")?.text()?.contains("orders"));

@@ -1,5 +1,5 @@
 //! The tool "Check your own cluster". `input` turns pasted output into a cluster. [`today`], [`plan`] and [`review`] are its three
-//! tabs. The computations are in [`quorate_cluster::own_cluster`].
+//! tabs, and `view` has what the reader chose on them. The computations are in [`quorate_cluster::own_cluster`].
 
 mod analysis;
 mod input;
@@ -12,6 +12,7 @@ mod sharing;
 mod tabs;
 pub mod today;
 mod verdict;
+mod view;
 pub mod words;
 
 pub use page::Page;

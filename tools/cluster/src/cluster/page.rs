@@ -2,8 +2,9 @@ use super::{
     analysis::conditions,
     input::{Draft, Refusal, System, brief, choice, paste_screen},
     members::Members,
-    sharing::{self, Sharing},
+    sharing::{self, Sharing, Shown},
     tabs::{Tab, Tabs},
+    view::View,
 };
 use crate::{
     picture::Element,
@@ -20,6 +21,10 @@ use quorate_cluster::own_cluster::{
 use quorate_cluster::vitals::System as Kind;
 
 const HEADLINE: Command = Command::Focus("h1");
+/// The fields of an address that name a screen or a cluster. The others are those of the [`View`].
+const OWN_FIELDS: [&str; 4] = ["step=", "tab=", "sample=", "cluster="];
+/// Each of them may open a cluster, which takes time.
+const MOST_OWN_FIELDS: usize = 8;
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 enum Screen {
@@ -42,7 +47,8 @@ pub struct Page {
     draft: Option<Draft>,
     /// The last paste that had members but no partitions.
     members: Option<Members>,
-    /// The address field that the cluster was loaded from. Cleared when the reader changes the cluster.
+    /// The address field that the cluster was loaded from. Cleared when the reader changes the cluster. Without it,
+    /// the address has no view either, because that can have names.
     origin: Option<String>,
     /// `None` until the results are first shown.
     tabs: Option<Tabs>,
@@ -91,20 +97,28 @@ impl Page {
         self.show(Screen::Paste);
     }
 
-    fn open(&mut self, saved: Result<ClusterState, saved::OpenError>) {
+    /// Opens a link's or a file's cluster, with the tab and the view that `fields` name.
+    fn open(&mut self, saved: Result<ClusterState, saved::OpenError>, fields: &str) {
         match saved {
             Ok(state) => {
                 (self.text, self.reading) = Default::default();
                 self.set_draft(Draft::opened(state));
-                self.show(Screen::Results(Tab::Today));
+                self.read_view(fields);
+                self.show(Screen::Results(field(fields, "tab").and_then(Tab::named).unwrap_or(Tab::Today)));
             }
             Err(error) => self.refuse(Refusal::cannot_open(&error)),
         }
     }
 
+    fn read_view(&mut self, fields: &str) {
+        if let Some(Draft { cluster, .. }) = &self.draft {
+            self.tabs.get_or_insert_with(|| Tabs::new(cluster)).view = View::read(cluster, fields);
+        }
+    }
+
     fn paste(&mut self, text: &str) {
         if saved::is_file(text) {
-            return self.open(ClusterState::from_file(text));
+            return self.open(ClusterState::from_file(text), sharing::saved_fields(text));
         }
         let reading = read(text);
         if self.screen == Screen::Members && self.add_to_members(text, &reading) {
@@ -118,7 +132,7 @@ impl Page {
             return self.append(text);
         }
         if let Some(members) = members {
-            (self.members, self.origin, self.refusal) = (Some(members), None, None);
+            (self.members, self.refusal) = (Some(members), None);
             return self.show(Screen::Members);
         }
         let current = self.draft.as_mut().filter(|_| match self.screen {
@@ -150,7 +164,9 @@ impl Page {
 
     /// Adds an output to the members on the screen. Returns false if it isn't about them.
     fn add_to_members(&mut self, text: &str, reading: &Reading) -> bool {
-        let Some(members) = self.members.as_ref().filter(|_| self.origin.is_none()) else { return false };
+        let Some(members) = self.members.as_ref().filter(|members| members.sample.is_none()) else {
+            return false;
+        };
         let adds_data = |found: &Recognised| match members.group.system {
             Kind::KafkaControllers | Kind::Redpanda => found.cluster.database == Database::Kafka,
             Kind::MasterEligibleNodes => found.cluster.database == Database::Elasticsearch,
@@ -226,8 +242,8 @@ impl Page {
     fn try_sample(&mut self, id: &str) {
         let Some(system) = System::named(id) else { return };
         self.members = Members::read(system.sample);
-        if self.members.is_some() {
-            self.origin = Some(format!("sample={id}"));
+        if let Some(members) = &mut self.members {
+            members.sample = Some(system.id);
             return self.show(Screen::Members);
         }
         self.start(system.sample.into(), read(system.sample));
@@ -250,13 +266,17 @@ impl Page {
 
     /// Handles the controls that need a cluster.
     fn use_with_cluster(&mut self, name: &str, value: &str) -> Option<Command> {
-        let place = self.place();
         let draft = self.draft.as_mut()?;
         match (name, self.screen) {
-            ("share", _) => Some(self.sharing.choose(&draft.cluster, &draft.signs, value, &place)),
-            ("save", _) => {
+            ("share" | "save", _) => {
+                let tabs = self.tabs.get_or_insert_with(|| Tabs::new(&draft.cluster));
+                let shown =
+                    Shown { cluster: &draft.cluster, signs: &draft.signs, tab: tabs.last, view: &tabs.view };
+                if name == "share" {
+                    return Some(self.sharing.choose(shown, value));
+                }
                 self.sharing = Sharing::Closed;
-                Some(sharing::save(&draft.cluster, &draft.signs, value))
+                Some(shown.save(value))
             }
             (_, Screen::Results(tab)) => self.tabs.as_mut()?.use_control(tab, &draft.cluster, name, value),
             _ => {
@@ -275,7 +295,7 @@ impl Page {
             Screen::Choice => "step=choose".into(),
             Screen::Questions => "step=check".into(),
             Screen::Members => "step=members".into(),
-            Screen::Results(tab) => format!("tab={}", tab.id()),
+            Screen::Results(tab) => tab.field(),
         }
     }
 
@@ -298,6 +318,10 @@ impl Page {
         let folds = sharing::folds(cluster, tabs.playground.as_deref());
         frame.into_iter().chain(tabs.elements(tab, cluster)).chain([folds]).collect()
     }
+}
+
+fn field<'a>(address: &'a str, name: &str) -> Option<&'a str> {
+    address.split('&').find_map(|field| field.strip_prefix(name)?.strip_prefix('='))
 }
 
 /// A prompt separates the two, so that no line continues an earlier output.
@@ -340,9 +364,11 @@ fn caveats(tab: Tab, draft: &Draft) -> Element {
 
 impl Tool for Page {
     fn go_to(&mut self, address: &str) {
+        let address = address.trim_start_matches('#');
         let mut screen = None;
         self.refusal = None;
-        for field in address.trim_start_matches('#').split('&').take(8) {
+        let is_own = |field: &&str| OWN_FIELDS.iter().any(|name| field.starts_with(name));
+        for field in address.split('&').filter(is_own).take(MOST_OWN_FIELDS) {
             let is_new = self.origin.as_deref() != Some(field);
             match field.split_once('=').unwrap_or_default() {
                 ("step", "members") => screen = Some(Screen::Members),
@@ -352,7 +378,7 @@ impl Tool for Page {
                 ("tab", id) => screen = Tab::named(id).map(Screen::Results),
                 ("sample", id) if is_new => self.try_sample(id),
                 ("cluster", link) if is_new => {
-                    self.open(ClusterState::from_link(link));
+                    self.open(ClusterState::from_link(link), address);
                     if self.refusal.is_some() {
                         return;
                     }
@@ -368,19 +394,28 @@ impl Tool for Page {
         {
             self.refusal = Some(Refusal::forgotten());
         }
-        let names_cluster = self.origin.as_ref().is_some_and(|origin| address.contains(origin));
-        let results = if self.members.is_some() && address.contains("sample=") {
-            Screen::Members
-        } else {
-            Screen::Results(Tab::Today)
-        };
-        self.show(screen.unwrap_or(if names_cluster { results } else { Screen::Paste }));
+        let mut usual = Screen::Paste;
+        if self.origin.as_ref().is_some_and(|origin| address.contains(origin)) {
+            self.read_view(address);
+            usual = Screen::Results(Tab::Today);
+        } else if let Some(members) = &mut self.members
+            && members.sample.is_some_and(|id| field(address, "sample") == Some(id))
+        {
+            members.switch_off(field(address, "fail").unwrap_or_default());
+            usual = Screen::Members;
+        }
+        self.show(screen.unwrap_or(usual));
     }
 
     fn address(&self) -> String {
-        match &self.origin {
-            Some(origin) if self.screen != Screen::Paste => format!("{}&{origin}", self.place()),
-            _ => self.place(),
+        let place = self.place();
+        match (self.screen, &self.origin, self.cluster().zip(self.tabs.as_ref())) {
+            (Screen::Members, ..) => place + &self.members.as_ref().map_or_default(Members::fields),
+            (Screen::Paste, ..) | (_, None, _) => place,
+            (_, Some(origin), None) => format!("{place}&{origin}"),
+            (_, Some(origin), Some((cluster, tabs))) => {
+                format!("{}&{origin}", tabs.view.after(place, cluster))
+            }
         }
     }
 

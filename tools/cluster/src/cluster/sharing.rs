@@ -1,5 +1,6 @@
 //! Sharing by link or file. These contain the cluster's details, so the reader decides what goes into them.
 
+use super::{tabs::Tab, view::View};
 use crate::{
     picture::Element,
     tool::{
@@ -9,6 +10,18 @@ use crate::{
     },
 };
 use quorate_cluster::own_cluster::{Cluster, ClusterState, Database, Signs};
+
+/// Starts the last line of a saved file, which has the tab and the view as an address does. The cluster's own records end before it.
+const VIEW_LINE: &str = "view ";
+
+/// A cluster as the reader sees it.
+#[derive(Clone, Copy)]
+pub(super) struct Shown<'a> {
+    pub(super) cluster: &'a Cluster,
+    pub(super) signs: &'a Signs,
+    pub(super) tab: Tab,
+    pub(super) view: &'a View,
+}
 
 /// The state of the sharing prompt below the toolbar.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -20,12 +33,12 @@ pub(super) enum Sharing {
 }
 
 impl Sharing {
-    /// Handles the control `share`. `place` is the part of the address that names the tab.
-    pub(super) fn choose(&mut self, cluster: &Cluster, signs: &Signs, value: &str, place: &str) -> Command {
+    /// Handles the control `share`.
+    pub(super) fn choose(&mut self, shown: Shown<'_>, value: &str) -> Command {
         let (state, command) = match value {
             "ask" => (Sharing::Asking, FOCUS_QUESTION),
-            "replaced" | "original" => match with_names(cluster, signs, value).to_address() {
-                Some(address) => (Sharing::Closed, Command::CopyLink(format!("#{place}&{address}"))),
+            "replaced" | "original" => match shown.link(value) {
+                Some(link) => (Sharing::Closed, Command::CopyLink(link)),
                 None => (Sharing::TooLarge, FOCUS_QUESTION),
             },
             _ => (Sharing::Closed, Command::Focus("[data-control=share]")),
@@ -39,7 +52,7 @@ impl Sharing {
             Sharing::Closed => return tag("div", "wrap sharing"),
             Sharing::Asking => (
                 "The link will contain your cluster. Replace the names first?",
-                "Nodes, servers, racks and data get names like “node-1”. Sizes, slots and tokens stay.",
+                "Nodes, servers, racks and data get names like “node-1”. Sizes, slots, tokens and your choices stay.",
                 [button("share", "replaced", "Replace names"), button("share", "original", "Keep names")],
             ),
             Sharing::TooLarge => (
@@ -55,17 +68,38 @@ impl Sharing {
     }
 }
 
-fn with_names(cluster: &Cluster, signs: &Signs, names: &str) -> ClusterState {
-    let mut layout = cluster.clone();
-    if names != "original" {
-        layout.replace_names();
+impl Shown<'_> {
+    /// The cluster, and the fields of its tab and its view. `names` is `original` or `replaced`.
+    fn with_names(self, names: &str) -> (ClusterState, String) {
+        let mut layout = self.cluster.clone();
+        let fields = if names == "original" {
+            self.view.after(self.tab.field(), &layout)
+        } else {
+            layout.replace_names();
+            self.view.renamed(self.cluster, &layout).after(self.tab.field(), &layout)
+        };
+        (ClusterState { layout, signs: self.signs.clone() }, fields)
     }
-    ClusterState { layout, signs: signs.clone() }
+
+    /// `None` if the cluster is too large. It comes last, so that a link that is cut short doesn't open with another answer.
+    fn link(self, names: &str) -> Option<String> {
+        let (state, fields) = self.with_names(names);
+        Some(format!("#{fields}&{}", state.to_address()?))
+    }
+
+    pub(super) fn save(self, names: &str) -> Command {
+        let (state, fields) = self.with_names(names);
+        let mut text = state.to_file();
+        if fields != Tab::Today.field() {
+            text.extend([VIEW_LINE, &fields, "\n"]);
+        }
+        Command::Download { file_name: format!("{}.quorate.txt", self.cluster.database.id()), text }
+    }
 }
 
-pub(super) fn save(cluster: &Cluster, signs: &Signs, names: &str) -> Command {
-    let text = with_names(cluster, signs, names).to_file();
-    Command::Download { file_name: format!("{}.quorate.txt", cluster.database.id()), text }
+/// The fields of the tab and the view in a saved file. Empty if it has none.
+pub(super) fn saved_fields(file: &str) -> &str {
+    file.lines().rev().find_map(|line| line.trim().strip_prefix(VIEW_LINE)).unwrap_or_default()
 }
 
 pub(super) fn folds(cluster: &Cluster, playground: Option<&str>) -> Element {
@@ -103,7 +137,9 @@ pub(super) fn folds(cluster: &Cluster, playground: Option<&str>) -> Element {
         button("save", "replaced", "Save with names replaced"),
     ];
     let save = Element::new("div")
-        .child(paragraph("The file has the layout and your answers. To open it again, drop it on this page."))
+        .child(paragraph(
+            "The file has the layout, your answers and your choices. To open it again, drop it on this page.",
+        ))
         .child(tag("div", "buttons").children(buttons).child(open_file()));
     let folds = [fold("Open in the playground", "racks", open), fold("Save this cluster", "as a file", save)];
     tag("div", "folds cluster-folds").child(tag("div", "wrap").children(folds))

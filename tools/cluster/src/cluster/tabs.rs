@@ -1,8 +1,8 @@
-//! The three views of a cluster. Each is computed when it is first opened, and all use the same rules.
+//! The three tabs of a cluster. Each is computed when it is first opened, and drawn as the [`View`] says.
 
-use super::{plan::Planner, review::Review, today::Today};
+use super::{plan::Planner, review::Review, today::Today, view::View};
 use crate::{picture::Element, tool::Command};
-use quorate_cluster::own_cluster::{Cluster, Rules, Signs};
+use quorate_cluster::own_cluster::{Cluster, Signs};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Tab {
@@ -26,6 +26,11 @@ impl Tab {
         }
     }
 
+    /// The field of an address that opens this tab.
+    pub(super) fn field(self) -> String {
+        format!("tab={}", self.id())
+    }
+
     pub(super) fn title(self) -> &'static str {
         match self {
             Tab::Today => "Today",
@@ -39,9 +44,8 @@ pub(super) struct Tabs {
     today: Option<Today>,
     planner: Option<Planner>,
     review: Option<Review>,
-    rules: Rules,
-    /// The last value of the "If this fails" control, so that it can be restored when `today` is rebuilt.
-    failure: Option<String>,
+    /// A change shows once a tab is opened.
+    pub(super) view: View,
     /// True if the cluster has changed since a tab was last opened.
     pub(super) is_stale: bool,
     pub(super) last: Tab,
@@ -54,8 +58,7 @@ impl Tabs {
             today: None,
             planner: None,
             review: None,
-            rules: Rules::default(),
-            failure: None,
+            view: View::new(cluster),
             is_stale: false,
             last: Tab::Today,
             playground: cluster.playground_address(),
@@ -63,40 +66,34 @@ impl Tabs {
     }
 
     /// Drops the results, but keeps the reader's choices. The cluster must have the same nodes as before.
-    fn renew(&mut self, cluster: &Cluster, signs: &Signs) {
-        (self.today, self.playground) = (None, cluster.playground_address());
-        if let Some(planner) = &mut self.planner {
-            planner.renew(cluster);
-        }
-        if let Some(review) = &mut self.review {
-            review.renew(cluster, signs);
-        }
-    }
-
-    /// Reapplies the chosen failure. A large cluster's racks are only known after some work, so this runs after each slice.
-    fn restore_failure(&mut self, cluster: &Cluster) {
-        if let Some((today, failure)) = self.today.as_mut().zip(self.failure.as_ref()) {
-            today.use_control(cluster, "fail", failure);
-        }
+    fn renew(&mut self, cluster: &Cluster) {
+        (self.today, self.planner, self.review) = (None, None, None);
+        self.playground = cluster.playground_address();
+        self.view.plan.renew(cluster);
     }
 
     pub(super) fn open(&mut self, tab: Tab, cluster: &Cluster, signs: &Signs, date: &str) {
         if std::mem::take(&mut self.is_stale) {
-            self.renew(cluster, signs);
+            self.renew(cluster);
         }
         self.last = tab;
+        let View { rules, today: selection, plan, rates } = &self.view;
         match tab {
             Tab::Today => {
-                self.today
-                    .get_or_insert_with(|| Today::with_signs(cluster, signs))
-                    .set_rules(cluster, &self.rules);
-                self.restore_failure(cluster);
+                let today = self.today.get_or_insert_with(|| Today::with(cluster, signs, rules.clone()));
+                today.set_rules(cluster, rules);
+                today.selection.clone_from(selection);
             }
-            Tab::Plan => self.planner.get_or_insert_with(|| Planner::new(cluster)).set_rules(&self.rules),
+            Tab::Plan => {
+                let planner = self.planner.get_or_insert_with(|| Planner::new(cluster));
+                planner.set_rules(rules);
+                planner.set_choices(cluster, plan);
+            }
             Tab::Report => {
-                let review = self.review.get_or_insert_with(|| Review::with_signs(cluster, signs));
+                let review = self.review.get_or_insert_with(|| Review::with(cluster, signs, rules.clone()));
                 review.set_today(date);
-                review.set_rules(cluster, &self.rules);
+                review.set_rules(cluster, rules);
+                review.set_rates(cluster, rates);
             }
         }
     }
@@ -112,17 +109,21 @@ impl Tabs {
             Tab::Today => {
                 let today = self.today.as_mut()?;
                 let command = today.use_control(cluster, name, value);
-                self.rules.clone_from(today.rules());
-                if name == "fail" {
-                    self.failure = Some(value.into());
-                }
+                self.view.rules.clone_from(today.rules());
+                self.view.today.clone_from(&today.selection);
                 command
             }
-            Tab::Plan => self.planner.as_mut()?.use_control(cluster, name, value),
+            Tab::Plan => {
+                let planner = self.planner.as_mut()?;
+                let command = planner.use_control(cluster, name, value);
+                self.view.plan.clone_from(planner.choices());
+                command
+            }
             Tab::Report => {
                 let review = self.review.as_mut()?;
                 let command = review.use_control(cluster, name, value);
-                self.rules.clone_from(review.rules());
+                self.view.rules.clone_from(review.rules());
+                self.view.rates.clone_from(review.rates());
                 command
             }
         }
@@ -130,11 +131,7 @@ impl Tabs {
 
     pub(super) fn work(&mut self, tab: Tab, cluster: &Cluster) -> bool {
         match tab {
-            Tab::Today => {
-                let has_worked = self.today.as_mut().is_some_and(|today| today.work(cluster));
-                self.restore_failure(cluster);
-                has_worked
-            }
+            Tab::Today => self.today.as_mut().is_some_and(|today| today.work(cluster)),
             Tab::Plan => self.planner.as_mut().is_some_and(|planner| planner.work(cluster)),
             Tab::Report => self.review.as_mut().is_some_and(|review| review.work(cluster)),
         }

@@ -18,7 +18,7 @@ pub(super) use advice::Advice;
 pub(super) use names::{Names, listed};
 pub(super) use objections::alarm_words;
 pub use settings::LEVELS;
-pub(super) use settings::fine_print;
+pub(super) use settings::{fine_print, rule_fields, rules_after};
 
 use crate::tool::Work;
 use mongodb::HiddenRisks;

@@ -2,6 +2,7 @@
 
 use super::{Analysis, conditions};
 use crate::{
+    cluster::view::Field,
     picture::Element,
     tool::tags::{labelled, select},
 };
@@ -20,31 +21,45 @@ pub const LEVELS: [Level; 8] = [
     Level::All,
 ];
 
-impl Analysis {
-    /// The updated rules after the reader changes a control. `None` if the control isn't one of these settings, or the value is
-    /// invalid.
-    pub(in crate::cluster) fn rules_after(
-        &self,
-        cluster: &Cluster,
-        name: &str,
-        value: &str,
-    ) -> Option<Rules> {
-        let mut rules = self.rules.clone();
-        match name {
-            "level" => rules.level = LEVELS.into_iter().find(|level| level.id() == value)?,
-            "clients" => {
-                let mut known = cluster.nodes.iter().filter_map(|node| node.data_centre.as_deref());
-                rules.client_data_centre = known.find(|known| *known == value).map(String::from);
-            }
-            "coverage" => rules.requires_full_coverage = value != "no",
-            "min-in-sync" => {
-                rules.min_in_sync = value.parse().ok().filter(|count| (1..=5).contains(count))?;
-            }
-            _ => return None,
+/// The updated rules after the reader changes a control. `None` if the control isn't one of these settings, or the value is invalid.
+pub(in crate::cluster) fn rules_after(
+    rules: &Rules,
+    cluster: &Cluster,
+    name: &str,
+    value: &str,
+) -> Option<Rules> {
+    let mut rules = rules.clone();
+    match name {
+        "level" => rules.level = LEVELS.into_iter().find(|level| level.id() == value)?,
+        "clients" => {
+            let mut known = cluster.nodes.iter().filter_map(|node| node.data_centre.as_deref());
+            rules.client_data_centre = known.find(|known| *known == value).map(String::from);
         }
-        Some(rules)
+        "coverage" => rules.requires_full_coverage = value != "no",
+        "min-in-sync" => {
+            rules.min_in_sync = value.parse().ok().filter(|count| (1..=5).contains(count))?;
+        }
+        _ => return None,
     }
+    Some(rules)
+}
 
+/// The controls that lead from the default rules to these.
+pub(in crate::cluster) fn rule_fields(rules: &Rules) -> Vec<Field> {
+    let all = |Rules { min_in_sync, requires_full_coverage, level, client_data_centre }: &Rules| {
+        [
+            ("level", level.id().to_owned()),
+            ("clients", client_data_centre.clone().unwrap_or_default()),
+            ("coverage", if *requires_full_coverage { "yes" } else { "no" }.to_owned()),
+            ("min-in-sync", min_in_sync.to_string()),
+        ]
+    };
+    let defaults = all(&Rules::default());
+    let changed = all(rules).into_iter().filter(|field| !defaults.contains(field));
+    changed.map(|(name, value)| (name.into(), value)).collect()
+}
+
+impl Analysis {
     pub(in crate::cluster) fn settings(&self, cluster: &Cluster) -> Vec<Element> {
         let choice = |control, label: &str, chosen: &str, choices: Vec<(String, String)>| {
             labelled(label, select(control, label, chosen, choices.into_iter()))

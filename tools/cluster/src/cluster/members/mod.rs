@@ -15,13 +15,15 @@ pub(super) struct Members {
     pub(super) group: Group,
     /// All text that was pasted for these members.
     pub(super) text: String,
+    /// The id of the sample, unless the reader has pasted these members.
+    pub(super) sample: Option<&'static str>,
     /// The members that the reader has switched off.
     off: Vec<usize>,
 }
 
 impl Members {
     pub(super) fn read(text: &str) -> Option<Self> {
-        Some(Members { group: group(text)?, text: text.into(), off: Vec::new() })
+        Some(Members { group: group(text)?, text: text.into(), sample: None, off: Vec::new() })
     }
 
     /// These members with a further output, such as one that the answer asked for. `None` if it adds nothing, or is about others.
@@ -46,6 +48,24 @@ impl Members {
             Some(at) => self.off.push(at),
             None => self.off.clear(),
         }
+    }
+
+    /// Switches off the members in a list such as `0.2`, and all others on.
+    pub(super) fn switch_off(&mut self, list: &str) {
+        self.off.clear();
+        for member in list.split('.').take(self.group.members.len()) {
+            self.toggle(member);
+        }
+    }
+
+    /// The fields that follow the step in the address. Pasted members have none.
+    pub(super) fn fields(&self) -> String {
+        let Some(sample) = self.sample else { return String::new() };
+        if self.off.is_empty() {
+            return format!("&sample={sample}");
+        }
+        let off: Vec<String> = self.off.iter().map(usize::to_string).collect();
+        format!("&fail={}&sample={sample}", off.join("."))
     }
 
     pub(super) fn elements(&self) -> Vec<Element> {

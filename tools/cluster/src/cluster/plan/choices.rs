@@ -1,6 +1,9 @@
 //! The reader's choices, and the [`Change`] that follows from them.
 
-use crate::cluster::words::Words;
+use crate::cluster::{
+    view::{Field, renamed_data_centre},
+    words::Words,
+};
 use quorate_cluster::own_cluster::{
     Cluster, Database, Domain, Node, Scope,
     plan::{Change, RackRule},
@@ -17,26 +20,28 @@ pub(super) const RACK_RULES: [(RackRule, &str, &str); 3] = [
 
 /// The name and rack that the reader typed for a new node. Quorate fills in whichever is missing.
 #[derive(Clone, Debug, Default)]
-pub(super) struct NewNode {
+pub(in crate::cluster) struct NewNode {
     name: Option<String>,
     rack: Option<String>,
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Choices {
+pub(in crate::cluster) struct Choices {
     pub racks: Vec<Domain>,
+    /// In ascending order.
     pub remove: Vec<usize>,
     pub add: Vec<NewNode>,
     pub copies: Option<usize>,
     pub dataset: Option<usize>,
     pub rack_rule: RackRule,
+    pub megabytes_per_second: Option<u32>,
     is_rule_chosen: bool,
     /// The user's choice to rebalance the load. If `None`, we rebalance only when nodes are added, so that they don't stay empty.
     evens_load: Option<bool>,
 }
 
 impl Choices {
-    pub(super) fn new(cluster: &Cluster) -> Self {
+    pub(in crate::cluster) fn new(cluster: &Cluster) -> Self {
         let racks = Scope::Rack.domains(cluster);
         let partitions = cluster.datasets.iter().flat_map(|dataset| &dataset.partitions);
         let copies = partitions
@@ -53,12 +58,14 @@ impl Choices {
             copies: None,
             dataset: None,
             rack_rule,
+            megabytes_per_second: Some(usual_speed(cluster.database)),
             is_rule_chosen: false,
             evens_load: None,
         }
     }
 
-    pub(super) fn renew(&mut self, cluster: &Cluster) {
+    /// Keeps the choices for a changed cluster that has the same nodes.
+    pub(in crate::cluster) fn renew(&mut self, cluster: &Cluster) {
         let defaults = Choices::new(cluster);
         self.racks = defaults.racks;
         self.dataset = self.dataset.filter(|dataset| *dataset < cluster.datasets.len());
@@ -68,13 +75,17 @@ impl Choices {
     }
 
     /// Applies a control, given its name without the prefix. Returns false if the control isn't one of these choices.
-    pub(super) fn set(&mut self, cluster: &Cluster, name: &str, value: &str) -> bool {
+    pub(in crate::cluster) fn set(&mut self, cluster: &Cluster, name: &str, value: &str) -> bool {
         let (name, index) =
             name.split_once(':').map_or((name, None), |(name, at)| (name, at.parse::<usize>().ok()));
         let number = value.parse::<usize>().ok();
         let text = Some(value.trim().chars().take(100).collect::<String>()).filter(|text| !text.is_empty());
         match (name, index) {
             ("remove", Some(node)) if node < cluster.nodes.len() => self.mark(&[node], text.is_some()),
+            ("remove", None) => {
+                let nodes = value.split('.').filter_map(|node| node.parse().ok());
+                self.remove = distinct(nodes.filter(|node| *node < cluster.nodes.len()));
+            }
             ("remove-rack", Some(rack)) if rack < self.racks.len() => {
                 self.mark(&self.racks[rack].nodes.clone(), text.is_some());
             }
@@ -89,21 +100,78 @@ impl Choices {
                     RACK_RULES.iter().find(|rule| rule.1 == value).map_or(self.rack_rule, |rule| rule.0);
             }
             ("even", None) => self.evens_load = Some(text.is_some()),
+            ("speed", None) => self.megabytes_per_second = value.parse().ok().filter(|speed| *speed > 0),
             _ => return false,
         }
         true
     }
 
+    /// The controls that lead from [`Choices::new`] to these choices, in the order in which to set them.
+    pub(in crate::cluster) fn fields(&self, cluster: &Cluster) -> Vec<Field> {
+        let Choices {
+            racks: _,
+            remove,
+            add,
+            copies,
+            dataset,
+            rack_rule,
+            megabytes_per_second: speed,
+            is_rule_chosen,
+            evens_load,
+        } = self;
+        let mut fields = Vec::new();
+        let mut write = |name: &str, value: Option<String>| {
+            fields.extend(value.map(|value| (format!("plan-{name}"), value)));
+        };
+        let removed: Vec<String> = remove.iter().map(usize::to_string).collect();
+        write("remove", (!removed.is_empty()).then(|| removed.join(".")));
+        write("add", (!add.is_empty()).then(|| add.len().to_string()));
+        for (at, NewNode { name, rack }) in add.iter().enumerate() {
+            write(&format!("name:{at}"), name.clone());
+            write(&format!("rack:{at}"), rack.clone());
+        }
+        write("copies", copies.map(|copies| copies.to_string()));
+        write("dataset", dataset.map(|dataset| dataset.to_string()));
+        let rule = RACK_RULES.iter().find(|(rule, ..)| *is_rule_chosen && rule == rack_rule);
+        write("rule", rule.map(|(_, id, _)| (*id).into()));
+        write("even", evens_load.map(|evens| if evens { "on" } else { "" }.into()));
+        let is_usual = *speed == Some(usual_speed(cluster.database));
+        write("speed", (!is_usual).then(|| speed.map_or_default(|speed| speed.to_string())));
+        fields
+    }
+
+    /// The same choices for `renamed`, which is `cluster` with its names replaced. New nodes lose their names, and keep their racks.
+    pub(in crate::cluster) fn renamed(&self, cluster: &Cluster, renamed: &Cluster) -> Self {
+        let racks = Scope::Rack.domains(renamed);
+        let nodes = self.new_nodes(cluster);
+        // Racks are ordered by name, so the default for a new node could be another rack there.
+        let rack_of = |node: &Node| {
+            let is_neighbour = |other: &Node| is_in_same_rack(node, other);
+            node.rack.as_ref()?;
+            if let Some(neighbour) = cluster.nodes.iter().position(is_neighbour) {
+                let rack = racks.iter().find(|rack| rack.nodes.contains(&neighbour))?;
+                return Some(rack.name.clone());
+            }
+            let name = format!("new-rack-{}", nodes.iter().position(is_neighbour)? + 1);
+            let Some(data_centre) = &node.data_centre else { return Some(name) };
+            let first = nodes.iter().position(|other| other.data_centre == node.data_centre)?;
+            let known = renamed_data_centre(cluster, renamed, data_centre);
+            Some(format!("{}/{name}", known.unwrap_or_else(|| format!("new-dc-{}", first + 1))))
+        };
+        let add = nodes.iter().map(|node| NewNode { name: None, rack: rack_of(node) }).collect();
+        Choices { racks, add, ..self.clone() }
+    }
+
     fn mark(&mut self, nodes: &[usize], is_removed: bool) {
         self.remove.retain(|node| !nodes.contains(node));
         if is_removed {
-            self.remove.extend(nodes);
+            self.remove = distinct(self.remove.iter().chain(nodes).copied());
         }
     }
 
     pub(super) fn change(&self, cluster: &Cluster) -> Change {
         Change {
-            remove: distinct(self.remove.iter().copied()),
+            remove: self.remove.clone(),
             add: self.new_nodes(cluster),
             copies: self.copies,
             dataset: self.dataset,
@@ -138,10 +206,18 @@ impl Choices {
 
     /// The text in the field for a new node's rack.
     pub(super) fn rack_label(&self, cluster: &Cluster, at: usize, node: &Node) -> String {
-        let is_same = |other: &Node| (&other.data_centre, &other.rack) == (&node.data_centre, &node.rack);
-        let known = self.racks.iter().find(|rack| is_same(&cluster.nodes[rack.nodes[0]]));
+        let known = self.racks.iter().find(|rack| is_in_same_rack(node, &cluster.nodes[rack.nodes[0]]));
         known.map(|rack| rack.name.clone()).or_else(|| self.add.get(at)?.rack.clone()).unwrap_or_default()
     }
+}
+
+/// In MB/s. Cassandra limits streaming to 24 MiB/s by default.
+fn usual_speed(database: Database) -> u32 {
+    if database == Database::Cassandra { 25 } else { 50 }
+}
+
+fn is_in_same_rack(one: &Node, other: &Node) -> bool {
+    one.data_centre == other.data_centre && one.rack == other.rack
 }
 
 /// True if each node belongs to one shard.

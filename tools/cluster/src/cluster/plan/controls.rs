@@ -24,7 +24,7 @@ pub(super) fn bar(planner: &Planner, cluster: &Cluster) -> Vec<Element> {
     let counts = (1..=MOST_NEW_NODES).map(|count| (count, noun.count(count)));
     let copies = (1..=MOST_COPIES).map(|count| (count, count.to_string()));
     let speeds = MEGABYTES_PER_SECOND.map(|speed| (speed as usize, format!("{} MB/s", counted(speed))));
-    let speed = planner.megabytes_per_second.map(|speed| speed as usize);
+    let speed = choices.megabytes_per_second.map(|speed| speed as usize);
     let added = Some(choices.add.len()).filter(|count| *count > 0);
     vec![
         tag("div", "plan-choice")

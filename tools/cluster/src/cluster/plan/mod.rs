@@ -14,12 +14,13 @@ use crate::{
     picture::Element,
     tool::{Command, Work, tags::tag},
 };
-use choices::Choices;
 use comparison::Comparison;
 use quorate_cluster::own_cluster::{
-    Cluster, Database, Rules,
+    Cluster, Rules,
     plan::{Change, Obstacle, Plan, Runbook},
 };
+
+pub(super) use choices::Choices;
 
 const BYTES_PER_MEGABYTE: u64 = 1_000_000;
 
@@ -34,13 +35,11 @@ enum State {
     Misnamed(String),
 }
 
-/// The state of the tab. Every method must be given the same cluster as [`Planner::new`] or [`Planner::renew`]. All control names
-/// start with `plan-`.
+/// The state of the tab. Every method must be given the same cluster as [`Planner::new`]. All control names start with `plan-`.
 pub struct Planner {
     choices: Choices,
     change: Change,
     rules: Rules,
-    megabytes_per_second: Option<u64>,
     /// The search text that filters the list of nodes to remove.
     filter: String,
     state: State,
@@ -69,18 +68,27 @@ impl Planner {
             change: choices.change(cluster),
             choices,
             rules: Rules::default(),
-            // Cassandra limits streaming to 24 MiB/s by default.
-            megabytes_per_second: Some(if cluster.database == Database::Cassandra { 25 } else { 50 }),
             filter: String::new(),
             state: State::Unplanned,
         }
     }
 
-    /// Starts again with a changed cluster that has the same nodes, and keeps the choices.
-    pub fn renew(&mut self, cluster: &Cluster) {
-        self.choices.renew(cluster);
-        self.change = self.choices.change(cluster);
-        self.state = State::Unplanned;
+    pub(super) const fn choices(&self) -> &Choices {
+        &self.choices
+    }
+
+    pub(super) fn set_choices(&mut self, cluster: &Cluster, choices: &Choices) {
+        self.choices = choices.clone();
+        self.follow_choices(cluster);
+    }
+
+    /// Drops the plan, unless the choices still ask for the same change.
+    fn follow_choices(&mut self, cluster: &Cluster) {
+        let change = self.choices.change(cluster);
+        if change != self.change {
+            self.change = change;
+            self.state = State::Unplanned;
+        }
     }
 
     /// Sets the rules used to evaluate both today's cluster and the planned one.
@@ -93,13 +101,9 @@ impl Planner {
 
     pub fn use_control(&mut self, cluster: &Cluster, name: &str, value: &str) -> Option<Command> {
         match name.strip_prefix("plan-")? {
-            "speed" => {
-                self.megabytes_per_second = value.parse::<u32>().ok().filter(|it| *it > 0).map(u64::from);
-            }
             "filter" => self.filter = value.chars().take(100).collect(),
             name if self.choices.set(cluster, name, value) => {
-                self.change = self.choices.change(cluster);
-                self.state = State::Unplanned;
+                self.follow_choices(cluster);
                 // A small plan finishes in one slice, so run one now to avoid flicker.
                 self.work(cluster);
             }
@@ -138,7 +142,8 @@ impl Planner {
     fn proposal<'a>(&'a self, cluster: &'a Cluster) -> Option<Proposal<'a>> {
         let State::Planned(result) = &self.state else { return None };
         let (plan, comparison) = result.as_ref();
-        let bytes_per_second = self.megabytes_per_second.map(|speed| speed * BYTES_PER_MEGABYTE);
+        let bytes_per_second =
+            self.choices.megabytes_per_second.map(|speed| u64::from(speed) * BYTES_PER_MEGABYTE);
         Some(Proposal { cluster, change: &self.change, plan, comparison, bytes_per_second })
     }
 

@@ -4,7 +4,7 @@ mod rates;
 mod results;
 
 use super::{
-    analysis::{Analysis, Names, conditions, fine_print},
+    analysis::{Analysis, Names, conditions, fine_print, rules_after},
     today::Picture,
 };
 use crate::{
@@ -18,7 +18,9 @@ use crate::{
 };
 use quorate_cluster::own_cluster::{Cluster, Damage, Outlook, Rules, Signs, Year};
 use quorate_model::util::Pace;
-use rates::{Entries, Field, Forecast};
+use rates::{Field, Forecast};
+
+pub(super) use rates::Entries;
 
 pub struct Review {
     analysis: Analysis,
@@ -30,12 +32,12 @@ pub struct Review {
 
 impl Review {
     pub fn new(cluster: &Cluster) -> Self {
-        Review::with_signs(cluster, &Signs::default())
+        Review::with(cluster, &Signs::default(), Rules::default())
     }
 
-    pub(super) fn with_signs(cluster: &Cluster, signs: &Signs) -> Self {
+    pub(super) fn with(cluster: &Cluster, signs: &Signs, rules: Rules) -> Self {
         Review {
-            analysis: Analysis::new(cluster, signs, Rules::default()),
+            analysis: Analysis::new(cluster, signs, rules),
             date: String::new(),
             entries: Entries::default(),
             forecast: Forecast::default(),
@@ -43,10 +45,15 @@ impl Review {
         }
     }
 
-    /// Starts again with a changed cluster, and keeps the rates.
-    pub fn renew(&mut self, cluster: &Cluster, signs: &Signs) {
-        self.analysis = Analysis::new(cluster, signs, self.rules().clone());
-        self.start_forecast(cluster);
+    pub(super) const fn rates(&self) -> &Entries {
+        &self.entries
+    }
+
+    pub(super) fn set_rates(&mut self, cluster: &Cluster, rates: &Entries) {
+        if *rates != self.entries {
+            self.entries = rates.clone();
+            self.start_forecast(cluster);
+        }
     }
 
     pub fn set_today(&mut self, date: &str) {
@@ -70,7 +77,7 @@ impl Review {
             "print" => return Some(Command::Print),
             "rates" => return Some(Command::Focus(".review-rates input")),
             _ if self.entries.enter(name, value) => self.start_forecast(cluster),
-            _ => self.set_rules(cluster, &self.analysis.rules_after(cluster, name, value)?),
+            _ => self.set_rules(cluster, &rules_after(self.rules(), cluster, name, value)?),
         }
         None
     }

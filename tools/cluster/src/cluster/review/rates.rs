@@ -1,6 +1,7 @@
 //! The failure rates that the reader enters, and the yearly forecast based on them.
 
 use crate::{
+    cluster::view,
     picture::Element,
     text::{Unit, amount::short, decimal, thousandths},
     tool::tags::tag,
@@ -33,8 +34,8 @@ const FIELDS: [(Field, &str, &str); 7] = [
 ];
 
 /// The fields as the reader typed them.
-#[derive(Clone, Default)]
-pub(super) struct Entries([String; FIELDS.len()]);
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(in crate::cluster) struct Entries([String; FIELDS.len()]);
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct Forecast {
@@ -46,10 +47,15 @@ pub(super) struct Forecast {
 
 impl Entries {
     /// Returns false if the control is not one of the fields.
-    pub(super) fn enter(&mut self, control: &str, value: &str) -> bool {
+    pub(in crate::cluster) fn enter(&mut self, control: &str, value: &str) -> bool {
         let Some(at) = FIELDS.iter().position(|(_, name, _)| *name == control) else { return false };
         self.0[at] = value.trim().chars().take(20).collect();
         true
+    }
+
+    pub(in crate::cluster) fn fields(&self) -> Vec<view::Field> {
+        let entered = FIELDS.iter().zip(&self.0).filter(|(_, text)| !text.is_empty());
+        entered.map(|((_, control, _), text)| ((*control).into(), text.clone())).collect()
     }
 
     fn thousandths(&self, field: Field) -> Option<u64> {

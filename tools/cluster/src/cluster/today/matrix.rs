@@ -60,8 +60,13 @@ pub(super) fn section(
         blocks.iter().map(|block| matrix.body(block, if shows_all { MOST_ROWS } else { block.usual_rows }));
     let table = Element::new("table").child(matrix.head()).children(bodies);
     let has_more = blocks.iter().any(|block| block.cases.len() > block.usual_rows);
-    let more =
-        has_more.then(|| button("all-failures", "", if shows_all { "Show fewer" } else { "Show more" }));
+    let more = has_more.then(|| {
+        if shows_all {
+            button("all-failures", "", "Show fewer")
+        } else {
+            button("all-failures", "on", "Show more")
+        }
+    });
     let status =
         analysis.is_searching().then(|| tag("p", "soft").with_text("Searching for dangerous combinations…"));
     tag("section", "failures")

@@ -4,10 +4,11 @@ mod balance;
 mod matrix;
 mod picture;
 mod rows;
+mod selection;
 mod switch_off;
 mod tables;
 
-use super::analysis::{Analysis, Case, Names, conditions::guesses_replication, fine_print};
+use super::analysis::{Analysis, Case, Names, conditions::guesses_replication, fine_print, rules_after};
 use crate::{
     picture::Element,
     text::capital,
@@ -18,27 +19,26 @@ use crate::{
     view::Headline,
 };
 use quorate_cluster::own_cluster::{Cluster, Database, Domain, Rules, Scope, Signs};
-use quorate_model::util::OrderBy;
 
 pub(super) use picture::Picture;
+pub(super) use selection::Selection;
+use selection::id;
 
 /// The maximum number of entries per kind in the list of failures. Others can be chosen from the picture or the table.
 const MOST_OPTIONS: usize = 1_000;
 
 pub struct Today {
     analysis: Analysis,
-    /// The hypothetical failure that the reader chose. `None` shows the cluster as it is.
-    failure: Option<Domain>,
-    shows_all: bool,
+    pub(super) selection: Selection,
 }
 
 impl Today {
     pub fn new(cluster: &Cluster) -> Self {
-        Today::with_signs(cluster, &Signs::default())
+        Today::with(cluster, &Signs::default(), Rules::default())
     }
 
-    pub(super) fn with_signs(cluster: &Cluster, signs: &Signs) -> Self {
-        Today { analysis: Analysis::new(cluster, signs, Rules::default()), failure: None, shows_all: false }
+    pub(super) fn with(cluster: &Cluster, signs: &Signs, rules: Rules) -> Self {
+        Today { analysis: Analysis::new(cluster, signs, rules), selection: Selection::default() }
     }
 
     /// The settings that the reader chose, such as the consistency level.
@@ -54,10 +54,9 @@ impl Today {
 
     pub fn use_control(&mut self, cluster: &Cluster, name: &str, value: &str) -> Option<Command> {
         match name {
-            "fail" => self.failure = self.failure_with_id(cluster, value),
-            "all-failures" => self.shows_all = !self.shows_all,
             "table" => return tables::download(&self.analysis, &self.analysis.names(cluster), value),
-            _ => self.set_rules(cluster, &self.analysis.rules_after(cluster, name, value)?),
+            _ if self.selection.set(name, value) => {}
+            _ => self.set_rules(cluster, &rules_after(self.rules(), cluster, name, value)?),
         }
         None
     }
@@ -66,20 +65,10 @@ impl Today {
         self.analysis.work()
     }
 
-    fn failure_with_id(&self, cluster: &Cluster, wanted: &str) -> Option<Domain> {
-        if let Some(case) = self.analysis.cases.iter().find(|case| id(&case.domain) == wanted) {
-            return Some(case.domain.clone());
-        }
-        let index = |text: &str| text.parse().ok().filter(|node| *node < cluster.nodes.len());
-        let mut nodes: Vec<usize> =
-            wanted.strip_prefix("node.")?.split('.').take(3).map(index).collect::<Option<_>>()?;
-        nodes.order();
-        nodes.dedup();
-        Some(Domain { scope: Scope::Node, name: String::new(), nodes })
-    }
-
     pub fn bar(&self, cluster: &Cluster) -> Vec<Element> {
-        let (names, chosen) = (self.analysis.names(cluster), self.failure.as_ref());
+        let names = self.analysis.names(cluster);
+        let failure = self.selection.failure(cluster, &self.analysis);
+        let chosen = failure.as_ref();
         let chosen_id = chosen.map_or_default(id);
         let choice = |domain: &Domain| {
             option(&id(domain), names.opening(&names.domain(domain)), id(domain) == chosen_id)
@@ -99,7 +88,8 @@ impl Today {
 
     pub fn elements(&self, cluster: &Cluster) -> Vec<Element> {
         let (analysis, names) = (&self.analysis, self.analysis.names(cluster));
-        let failure = self.failure.as_ref();
+        let chosen = self.selection.failure(cluster, analysis);
+        let failure = chosen.as_ref();
         let damage = failure.map_or_default(|domain| analysis.failures.damage_of(domain));
         let case = failure.map(|domain| analysis.case(cluster, domain.clone()));
         let (headline, is_yes) = headline(analysis, &names, case.as_ref());
@@ -134,14 +124,14 @@ impl Today {
         let has_table = analysis.is_placed || failure.is_none();
         let body = tag("div", "wrap today")
             .child(picture.element())
-            .children(has_table.then(|| matrix::section(analysis, &names, failure, self.shows_all)))
+            .children(has_table.then(|| matrix::section(analysis, &names, failure, self.selection.shows_all)))
             .child(self.notes(&names));
-        vec![self.moment(&names).children(before), answer, next, body, self.folds(&names)]
+        vec![self.moment(&names, failure).children(before), answer, next, body, self.folds(&names)]
     }
 
     /// Says whether the page shows the real cluster or a hypothetical failure, and offers to switch.
-    fn moment(&self, names: &Names) -> Element {
-        let (class, label, text, other) = if let Some(domain) = &self.failure {
+    fn moment(&self, names: &Names, failure: Option<&Domain>) -> Element {
+        let (class, label, text, other) = if let Some(domain) = failure {
             let text = format!("This is your cluster as it would be without {}.", names.domain(domain));
             ("moment what-if", "What if", text, Some(button("fail", "", "Back to now")))
         } else {
@@ -231,15 +221,4 @@ fn note(title: &str) -> Element {
 /// decide whether there is one at all, so they appear next to the answer.
 fn has_folded_settings(cluster: &Cluster) -> bool {
     cluster.database == Database::Redis
-}
-
-/// The value of the control `fail`: `node.0.3`, or `rack.4` for the rack whose first node has the index 4.
-fn id(domain: &Domain) -> String {
-    let (scope, nodes) = match domain.scope {
-        Scope::Node => ("node", domain.nodes.len()),
-        Scope::Host => ("host", 1),
-        Scope::Rack => ("rack", 1),
-        Scope::DataCentre => ("dc", 1),
-    };
-    domain.nodes.iter().take(nodes).fold(scope.into(), |id: String, node| format!("{id}.{node}"))
 }
