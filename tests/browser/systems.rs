@@ -48,11 +48,14 @@ fn the_pasted_output_of_a_real_server_is_answered_and_stays_out_of_the_address()
     page.js(&format!("document.execCommand('insertText', false, {})", json!(output)))?;
     page.wait("the answer", &format!("{VERDICT} === 'No, if the failover promotes pg2'"))?;
     page.check_access()?;
+    assert_eq!(page.url()?, address);
 
     page.find(".own-server .samples button")?.click()?;
     page.wait("the sample's answer", &format!("{VERDICT} === 'Yes: writes can be lost'"))?;
     page.wait("the sample", "document.querySelector('.own-server textarea').value.includes('async,112')")?;
-    assert_eq!(page.url()?, address);
+    assert_eq!(page.url()?, format!("{address}&sample=async"));
+    page.reload()?;
+    page.wait("the sample again", &format!("{VERDICT} === 'Yes: writes can be lost'"))?;
     page.check()
 }
 

@@ -70,13 +70,27 @@ impl Survey {
         let titles = words::titles(&question.scenario, &setups);
         let column = |(title, setup)| Column { title, setup, study: None, answers: Vec::new() };
         let columns = Rc::new(RefCell::new(titles.into_iter().zip(setups).map(column).collect::<Vec<_>>()));
-        let chosen = match question.scenario.questions().wanted {
-            Some(Wanted::Row(symptom)) => Some(Row { symptom, column: 0 }),
-            Some(Wanted::List) | None => None,
-        };
+        let wanted = question.scenario.questions().wanted;
         let shared = Rc::clone(&columns);
         let listing = Some(Work::new(async move |pace: &Pace| list(&shared, pace).await));
-        Survey { question, columns, listing, chosen, detailed: None, detail: Rc::default(), detailing: None }
+        let mut survey = Survey {
+            question,
+            columns,
+            listing,
+            chosen: None,
+            detailed: None,
+            detail: Rc::default(),
+            detailing: None,
+        };
+        if let Some(Wanted::Row { symptom, setup }) = wanted {
+            survey.open_row(Row { symptom, column: setup });
+        }
+        survey
+    }
+
+    /// The part of the answer that a link must open to show the same.
+    pub fn wanted(&self) -> Wanted {
+        self.chosen.map_or(Wanted::List, |row| Wanted::Row { symptom: row.symptom, setup: row.column })
     }
 
     pub fn columns(&self) -> Ref<'_, Vec<Column>> {
@@ -95,6 +109,12 @@ impl Survey {
     pub fn choose(&mut self, value: &str) {
         let row = self.rows().into_iter().find(|row| row.value() == value);
         self.chosen = row.filter(|row| self.chosen != Some(*row));
+    }
+
+    /// If there is no such setup, it opens the same symptom of the first.
+    pub fn open_row(&mut self, row: Row) {
+        let column = if row.column < self.columns().len() { row.column } else { 0 };
+        self.chosen = Some(Row { column, ..row });
     }
 
     /// All cells, line by line.

@@ -62,7 +62,11 @@ pub struct Never {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wanted {
     List,
-    Row(Symptom),
+    /// `setup` is an index.
+    Row {
+        symptom: Symptom,
+        setup: usize,
+    },
 }
 
 impl Scenario {

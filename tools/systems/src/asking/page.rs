@@ -15,8 +15,7 @@ use quorate_ask_figure::{Surface, Survey, elements};
 use quorate_kit::notation::{Question, never_line};
 use quorate_model::{
     migrate,
-    scenario::{Edit, Scenario, key, parse},
-    util::Named,
+    scenario::{Edit, Scenario, parse, setting},
 };
 
 pub enum Page {
@@ -37,7 +36,7 @@ impl Page {
     pub fn new(address: &str) -> Page {
         let address = address.trim_start_matches(['#', '?']);
         if address.split('&').any(|field| field == own_server::ADDRESS) {
-            return Page::OwnServer(String::new());
+            return Page::OwnServer(own_server::output_at(address).into());
         }
         match migrate::moved_link(address) {
             Some(link) => Page::Moved(link),
@@ -57,7 +56,7 @@ impl Tool for Page {
     fn address(&self) -> String {
         match self {
             Page::Asking(page) => page.address(),
-            Page::OwnServer(_) => own_server::ADDRESS.into(),
+            Page::OwnServer(output) => own_server::address(output),
             Page::Moved(_) => String::new(),
         }
     }
@@ -143,15 +142,10 @@ impl Asking {
     /// The link can't hold the lines that we don't simulate, so it only says that there were some.
     fn scenario(&self) -> Scenario {
         let question = &self.survey.question;
-        let mut edits =
-            vec![Edit::written(key::SYMPTOM, self.survey.chosen().map_or("all", |row| row.symptom.id()))];
-        edits.extend(
-            question
-                .ignored
-                .iter()
-                .any(|ignored| ignored.line.is_some())
-                .then(|| Edit::written(key::LOOSE, "on")),
-        );
+        let mut edits = vec![Edit::set(setting::SYMPTOM, Some(self.survey.wanted()))];
+        if question.ignored.iter().any(|ignored| ignored.line.is_some()) {
+            edits.push(Edit::set(setting::LOOSE, true));
+        }
         question.scenario.with_edits(&edits).unwrap_or_else(|_| question.scenario.clone())
     }
 
@@ -174,6 +168,7 @@ impl Asking {
                 return (self.panel == Some(Panel::Paste)).then_some(Command::Focus("textarea"));
             }
             "paste" => self.paste(value),
+            "apply" => self.apply(),
             _ => self.edited(control, at, value).and_then(|setups| self.show(&setups, control == "system")),
         };
         self.refusal = outcome.err();
@@ -194,6 +189,19 @@ impl Asking {
         Ok(())
     }
 
+    /// Gives the setup of the open row its cure.
+    fn apply(&mut self) -> Result<(), String> {
+        let (row, cured) = self.survey.open().zip(self.survey.cured()).ok_or("there is nothing to apply")?;
+        let mut setups = self.setups.clone();
+        setups[row.column].scenario = cured;
+        self.show(&setups, false)?;
+        // The row that matters most may now be one of another setup.
+        if setups.len() > 1 {
+            self.survey.open_row(row);
+        }
+        Ok(())
+    }
+
     fn edited(&self, control: &str, at: usize, value: &str) -> Result<Vec<Setup>, String> {
         let mut setups = self.setups.clone();
         let setup = setups.get(at).ok_or("there is no such setup")?;
@@ -206,11 +214,6 @@ impl Asking {
             ("rule", key) => setups[at] = setup.with(key, value)?,
             ("compare", _) if setups.len() > 1 => setups.truncate(1),
             ("compare", _) => setups.push(setup.switched(bar::rival(setup))?),
-            ("apply", _) => {
-                let (row, scenario) =
-                    self.survey.open().zip(self.survey.cured()).ok_or("there is nothing to apply")?;
-                setups[row.column].scenario = scenario;
-            }
             _ => return Err(format!("there is no control {control}")),
         }
         Ok(setups)
@@ -220,8 +223,7 @@ impl Asking {
     fn show(&mut self, setups: &[Setup], is_new_system: bool) -> Result<(), String> {
         let old = &self.survey.question;
         let nevers = old.scenario.questions().nevers.iter().map(|never| never_line(*never));
-        let open = self.survey.chosen().map(|row| format!("symptom: {}", row.symptom.id()));
-        let lines: Vec<String> = [text_of(setups)].into_iter().chain(nevers).chain(open).collect();
+        let lines: Vec<String> = [text_of(setups)].into_iter().chain(nevers).collect();
         let mut question = Question::read(&lines.join("\n")).map_err(first_error)?;
         // The page lists a system's settings whether or not they matter right now.
         question.ignored.retain(|ignored| ignored.line.is_none());
@@ -230,7 +232,11 @@ impl Asking {
                 |line: &Option<String>| line.is_some() || old.scenario.questions().is_read_loosely;
             question.ignored.extend(old.ignored.iter().filter(|ignored| is_of_paste(&ignored.line)).cloned());
         }
+        let chosen = self.survey.chosen();
         *self = Asking { panel: self.panel, origin: self.origin.take(), ..Asking::of(question) };
+        if let Some(row) = chosen {
+            self.survey.open_row(row);
+        }
         Ok(())
     }
 

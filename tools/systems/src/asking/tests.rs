@@ -1,5 +1,7 @@
 use super::Page;
 use crate::{picture::to_html, tool::Tool};
+use quorate_kit::notation::to_text;
+use quorate_model::scenario::parse;
 
 fn after(address: &str, controls: &[(&str, &str)]) -> Page {
     let mut page = Page::new(address);
@@ -88,4 +90,29 @@ fn a_link_to_an_incident_leads_to_the_playground() {
             "{address}"
         );
     }
+}
+
+#[test]
+fn a_row_of_the_second_setup_stays_open_until_that_setup_is_gone() {
+    let open_row = |controls: &[(&str, &str)]| {
+        let mut page = Page::new("s=blank&sys=postgresql&modes=2&sys2=mysql&symptom=all");
+        for (name, value) in controls {
+            page.use_control(name, value);
+        }
+        let page = html(&Page::new(&page.address()));
+        let (before, _) = page.split_once("\" aria-expanded=\"true\" aria-label").expect("a row is open");
+        before.rsplit('"').next().map(String::from)
+    };
+    let row = ("row", "old-read 1");
+    assert_eq!(open_row(&[row]).as_deref(), Some("old-read 1"));
+    assert_eq!(open_row(&[row, ("nodes@0", "5")]).as_deref(), Some("old-read 1"));
+    assert_eq!(open_row(&[row, ("compare", "")]).as_deref(), Some("old-read 0"));
+}
+
+#[test]
+fn the_row_of_a_setup_survives_the_way_through_a_text() {
+    let asked = parse("v=2&s=blank&sys=postgresql&modes=2&sys2=mysql&symptom=old-read.2").scenario;
+    let mut page = Page::default();
+    page.use_control("paste", &to_text(&asked));
+    assert!(page.address().contains("symptom=old-read.2"), "{}", to_text(&asked));
 }

@@ -1,5 +1,5 @@
 //! The screen that tells readers whether their own PostgreSQL would lose writes: a query, a box for its output, and the answer.
-//! The output stays in the tab, and never gets into the address.
+//! The output stays in the tab, and never gets into the address. That only names a sample.
 
 mod answer;
 #[cfg(test)]
@@ -22,17 +22,30 @@ const QUICK_QUERY: &str = "SELECT
   max(pg_current_wal_lsn() - flush_lsn) AS lag_bytes
 FROM pg_stat_replication;";
 
-/// Real outputs, each with its label.
-const SAMPLES: [(&str, &str); 2] = [
+/// Real outputs, each with its field in the address and its label.
+const SAMPLES: [(&str, &str, &str); 2] = [
     (
+        "sample=async",
         "Asynchronous",
         "quorate1;primary,on,on,configuration file,0;sender,pg2,,standby,async,0;sender,pg3,,standby,async,112;end;",
     ),
     (
+        "sample=sync",
         "Synchronous",
         "quorate1;primary,on,on,configuration file,1;sender,pg2,,standby,sync,0;sender,pg3,,standby,async,224;end;",
     ),
 ];
+
+pub(crate) fn address(output: &str) -> String {
+    let sample = SAMPLES.iter().find(|(.., sample)| *sample == output);
+    sample.map_or_else(|| ADDRESS.into(), |(field, ..)| format!("{ADDRESS}&{field}"))
+}
+
+/// The sample that an address names. Empty if it names none.
+pub(crate) fn output_at(address: &str) -> &'static str {
+    let sample = SAMPLES.iter().find(|(wanted, ..)| address.split('&').any(|field| field == *wanted));
+    sample.map_or("", |(.., output)| output)
+}
 
 pub(crate) fn screen(output: &str) -> Vec<Element> {
     let top = tag("div", "wrap answer")
@@ -48,7 +61,7 @@ pub(crate) fn screen(output: &str) -> Vec<Element> {
         .with_text(output);
     let samples = tag("div", "samples")
         .child(tag("span", "soft").with_text("Or try a sample:"))
-        .children(SAMPLES.map(|(label, output)| button("output", output, label)));
+        .children(SAMPLES.map(|(_, label, output)| button("output", output, label)));
     let steps = Element::new("section")
         .child(Element::new("h2").with_text("Full check, with the fix"))
         .child(prose(

@@ -3,7 +3,7 @@
 use super::{
     NONE,
     narration::{joined, list},
-    value::one_of,
+    value::{number, one_of},
 };
 use crate::{
     scenario::{Budget, Never, Problem, Symptom, Wanted},
@@ -13,8 +13,14 @@ use alloc::{format, string::String, vec::Vec};
 
 const ALL: &str = "all";
 
+/// Reads `all`, or a row such as `old-read`. That of another setup than the first has its number: `old-read.2`.
 pub(in crate::scenario) fn read_wanted(value: &str) -> Result<Option<Wanted>, Problem> {
-    let rows = Symptom::words().into_iter().map(|(id, symptom)| (id, Some(Wanted::Row(symptom))));
+    if let Some((symptom, setup)) = value.split_once('.') {
+        let symptom = one_of(symptom, &Symptom::words())?;
+        return Ok(Some(Wanted::Row { symptom, setup: number(setup, 1..=limit::MODES)? as usize - 1 }));
+    }
+    let rows =
+        Symptom::words().into_iter().map(|(id, symptom)| (id, Some(Wanted::Row { symptom, setup: 0 })));
     one_of(value, &[(NONE, None), (ALL, Some(Wanted::List))].into_iter().chain(rows).collect::<Vec<_>>())
 }
 
@@ -22,7 +28,8 @@ pub(in crate::scenario) fn write_wanted(wanted: Option<Wanted>) -> String {
     match wanted {
         None => NONE.into(),
         Some(Wanted::List) => ALL.into(),
-        Some(Wanted::Row(symptom)) => symptom.id().into(),
+        Some(Wanted::Row { symptom, setup: 0 }) => symptom.id().into(),
+        Some(Wanted::Row { symptom, setup }) => format!("{}.{}", symptom.id(), setup + 1),
     }
 }
 

@@ -1570,7 +1570,7 @@ settings! {
         SYMPTOM in Questions: Option<Wanted> {
             names: &["symptom"],
             label: "Symptom",
-            help: "Asks what can go wrong with the setup. `all` shows the list, and a symptom such as `old-read` opens its row. In a text, `what can go wrong?` means `all`.",
+            help: "Asks what can go wrong with the setup. `all` shows the list, and a symptom such as `old-read` opens its row. `old-read.2` opens that of setup 2. In a text, `what can go wrong?` means `all`.",
             default: "none",
             group: "Page",
             field: plain!(Questions.wanted: Custom(asking::read_wanted, asking::write_wanted)),
