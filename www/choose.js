@@ -107,6 +107,8 @@
     if (losesFocus) Object.assign(document.querySelector(".suggested h2"), { tabIndex: -1 }).focus();
   });
   // Without an address, keep what the reader chose before this script arrived.
+  const isChanged = (input) => input.checked !== input.defaultChecked || input.value !== input.defaultValue;
   if (location.hash) read();
+  else if ([...form.querySelectorAll("input")].some(isChanged)) remember();
   show();
 }

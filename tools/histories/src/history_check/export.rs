@@ -4,6 +4,7 @@ use super::{
     evidence::{Evidence, Step, steps},
     excerpt::header,
     source::{Checked, Origin, Source, rule_id},
+    view::View,
     words,
 };
 use crate::{
@@ -51,7 +52,7 @@ pub(super) fn link(evidence: &Evidence<'_>) -> Result<String, &'static str> {
     {
         source.options.initial = Some("none".into());
     }
-    let address = source.address(rule);
+    let address = source.address(&View::of_rule(rule));
     if address.len() > limit::ADDRESS_CHARS {
         return Err(TOO_LONG);
     }

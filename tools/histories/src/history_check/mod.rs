@@ -11,6 +11,7 @@ mod samples;
 mod source;
 mod start;
 mod transactions;
+mod view;
 mod words;
 
 pub use page::Page;

@@ -2,8 +2,9 @@ use super::{
     evidence::{Evidence, ORDER_PAGE},
     export,
     result::{self, Sharing},
-    source::{Checked, Origin, Source, field, rule_id},
+    source::{Checked, Origin, Source, rule_id},
     start,
+    view::View,
 };
 use crate::{
     picture::Element,
@@ -24,42 +25,41 @@ pub struct Page {
     refused: Option<Checked>,
     job: Option<Job>,
     is_pasting: bool,
-    /// The id of the guarantee that the reader chose, or empty.
-    rule: String,
-    /// The index of the first operation shown from the valid ordering. `None` if the ordering isn't shown.
-    order_from: Option<usize>,
+    view: View,
     sharing: Sharing,
 }
 
 struct Job {
     work: Work<Checked>,
-    address: String,
+    source: Source,
+    /// The view to show once the work is done.
+    view: View,
     /// The number of operations, once the text has been parsed.
     operations: Rc<Cell<Option<usize>>>,
     is_for_one_key: bool,
 }
 
 impl Page {
-    fn check(&mut self, source: Source) {
-        let (operations, address) = (Rc::new(Cell::new(None)), source.address(&self.rule));
-        let counted = Rc::clone(&operations);
-        let work = Work::new(async move |pace| source.check(&counted, pace).await);
-        self.start(Job { work, address, operations, is_for_one_key: false });
+    fn check(&mut self, source: Source, view: View) {
+        let operations = Rc::new(Cell::new(None));
+        let (counted, checking) = (Rc::clone(&operations), source.clone());
+        let work = Work::new(async move |pace| checking.check(&counted, pace).await);
+        self.start(Job { work, source, view, operations, is_for_one_key: false });
     }
 
-    fn check_key(&mut self, index: &str) -> Option<()> {
+    /// `None` if the history has no such key.
+    fn check_key(&mut self, index: usize) -> Option<()> {
         let whole = self.whole.as_ref()?;
-        let key = whole.report.keys.get(index.parse::<usize>().ok()?)?;
+        let key = whole.report.keys.get(index)?;
         let (source, mut recording) = (whole.source.clone(), whole.recording.clone());
         recording.operations.retain(|operation| operation.key == key.key);
         let operations = Rc::new(Cell::new(Some(key.operations)));
-        self.rule = rule_id(whole.report.verdicts.first()?.rule).into();
-        let address = source.address(&self.rule);
+        let view = View { key: Some(index), ..View::of_rule(rule_id(whole.report.verdicts.first()?.rule)) };
         let work = Work::new(async move |pace| {
             let report = judge(&recording, pace).await;
             Checked { source, recording, report }
         });
-        self.start(Job { work, address, operations, is_for_one_key: true });
+        self.start(Job { work, source: whole.source.clone(), view, operations, is_for_one_key: true });
         Some(())
     }
 
@@ -69,14 +69,19 @@ impl Page {
         self.work();
     }
 
-    fn open(&mut self, source: Source) {
-        self.rule.clear();
-        self.check(source);
+    /// Shows a history that has just been checked. The key that `view` names needs another check.
+    fn show(&mut self, whole: Checked, view: &View) {
+        (self.whole, self.one_key, self.refused) = (Some(whole), None, None);
+        self.view = View::of_rule(&view.rule);
+        self.view.order_from = view.order_from.and_then(|from| self.order_page(from));
+        if let Some(key) = view.key {
+            self.check_key(key);
+        }
     }
 
     fn shown(&self) -> Option<Evidence<'_>> {
         let checked = self.one_key.as_ref().or(self.whole.as_ref())?;
-        Some(Evidence::new(checked, checked.verdict(&self.rule)?, self.order_from))
+        Some(Evidence::new(checked, checked.verdict(&self.view.rule)?, self.view.order_from))
     }
 
     fn share(&mut self, step: &str) -> Option<Command> {
@@ -93,34 +98,39 @@ impl Page {
         Some(command)
     }
 
-    fn move_in_order(&mut self, direction: &str) -> Option<()> {
+    /// The start of the page that has this operation of the valid ordering, or else of its last page. `None` if there is no ordering.
+    fn order_page(&self, index: usize) -> Option<usize> {
         let Finding::Passed { order } = &self.shown()?.verdict.finding else { return None };
-        let last_page = order.len().checked_sub(1)? / ORDER_PAGE * ORDER_PAGE;
-        self.order_from = match (direction, self.order_from) {
+        Some(index.min(order.len().checked_sub(1)?) / ORDER_PAGE * ORDER_PAGE)
+    }
+
+    fn move_in_order(&mut self, direction: &str) {
+        let wanted = match (direction, self.view.order_from) {
             ("earlier", Some(from)) => Some(from.saturating_sub(ORDER_PAGE)),
-            ("later", Some(from)) => Some((from + ORDER_PAGE).min(last_page)),
+            ("later", Some(from)) => Some(from + ORDER_PAGE),
             (_, Some(_)) => None,
             (_, None) => Some(0),
         };
-        Some(())
+        self.view.order_from = wanted.and_then(|from| self.order_page(from));
     }
 }
 
 impl Tool for Page {
     fn go_to(&mut self, address: &str) {
         if let Some(source) = Source::of_address(address) {
-            self.rule = field(address, "check").unwrap_or_default();
-            return self.check(source);
+            return self.check(source, View::read(address));
         }
         // The browser's Back button must not throw away what the reader pasted.
         let is_pasted = |checked: &Checked| matches!(checked.source.origin, Origin::Pasted);
         (self.job, self.is_pasting) = (None, !self.whole.as_ref().is_some_and(is_pasted));
+        self.refused = self.refused.take().filter(is_pasted);
     }
 
     fn address(&self) -> String {
-        match (&self.job, &self.whole) {
-            (Some(job), _) => job.address.clone(),
-            (None, Some(whole)) if !self.is_pasting => whole.source.address(&self.rule),
+        match (&self.job, &self.whole, &self.refused) {
+            (Some(job), ..) => job.source.address(&job.view),
+            (None, Some(whole), _) if !self.is_pasting => whole.source.address(&self.view),
+            (None, _, Some(refused)) => refused.source.address(&View::default()),
             _ => String::new(),
         }
     }
@@ -129,17 +139,17 @@ impl Tool for Page {
         self.sharing = Sharing::Closed;
         match name {
             "paste" | "read" if !value.trim_ascii().is_empty() => {
-                self.open(Source::new(Origin::Pasted, value));
+                self.check(Source::new(Origin::Pasted, value), View::default());
             }
-            "sample" | "source" => self.open(Source::of_sample(value)?),
+            "sample" | "source" => self.check(Source::of_sample(value)?, View::default()),
             "type" | "initial" | "nil" | "strict-nil" => {
                 let mut source = self.whole.as_ref()?.source.clone();
                 source.set_option(name, value);
-                self.check(source);
+                self.check(source, View::of_rule(&self.view.rule));
             }
-            "check" => (self.rule, self.one_key, self.order_from) = (value.into(), None, None),
-            "key" => self.check_key(value)?,
-            "order" => self.move_in_order(value)?,
+            "check" => (self.view, self.one_key) = (View::of_rule(value), None),
+            "key" => self.check_key(value.parse().ok()?)?,
+            "order" => self.move_in_order(value),
             "screen" => (self.is_pasting, self.refused) = (value == "paste", None),
             "cancel" => self.job = None,
             "share" => return self.share(value),
@@ -152,17 +162,19 @@ impl Tool for Page {
     }
 
     fn work(&mut self) -> bool {
-        let Some(job) = &mut self.job else { return false };
-        let Some(checked) = job.work.advance() else { return true };
+        let Some(mut job) = self.job.take() else { return false };
+        let Some(checked) = job.work.advance() else {
+            self.job = Some(job);
+            return true;
+        };
         self.is_pasting = checked.report.verdicts.is_empty();
         if self.is_pasting {
             self.refused = Some(checked);
         } else if job.is_for_one_key {
-            self.one_key = Some(checked);
+            (self.one_key, self.view) = (Some(checked), job.view);
         } else {
-            (self.whole, self.one_key, self.refused) = (Some(checked), None, None);
+            self.show(checked, &job.view);
         }
-        (self.job, self.order_from) = (None, None);
         true
     }
 

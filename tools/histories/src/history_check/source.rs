@@ -1,6 +1,9 @@
 //! Where a history came from, how it is parsed, and how both are encoded in an address.
 
-use super::samples::{self, Sample};
+use super::{
+    samples::{self, Sample},
+    view::View,
+};
 use quorate_model::util::{Pace, limit};
 use quorate_recorded::recorded::{DataType, Options, Recording, Report, Rule, Verdict, judge, read};
 use std::{cell::Cell, rc::Rc};
@@ -85,15 +88,16 @@ impl Source {
         }
     }
 
-    pub(super) fn address(&self, rule: &str) -> String {
+    pub(super) fn address(&self, view: &View) -> String {
         let (sample, lines) = match self.origin {
             Origin::Pasted => return String::new(),
             Origin::Sample(sample) => (sample.id, ""),
             Origin::Link => ("", &*self.text),
         };
         let options = ["type", "initial", "nil"].map(|name| (name, self.option(name)));
-        let fields =
-            [("sample", sample), ("check", rule)].into_iter().chain(options).chain([("lines", lines)]);
+        let view = view.fields();
+        let view = view.iter().map(|(name, value)| (*name, value.as_str()));
+        let fields = [("sample", sample)].into_iter().chain(view).chain(options).chain([("lines", lines)]);
         let fields = fields.filter(|(_, value)| !value.is_empty());
         form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish()
     }

@@ -41,8 +41,8 @@ impl Design {
     pub fn read(address: &str) -> Design {
         let address = address.trim_start_matches(['#', '?']);
         let address = if field(address, "sys").is_some() { address } else { EXAMPLE };
-        let mut design =
-            Design::in_racks(link::system(address), Numbers::read(|key| field(address, key).map(Into::into)));
+        let numbers = Numbers::read(|key| field(address, key).map(Into::into));
+        let mut design = Design::in_racks(link::system(address), numbers.clone());
         let name = |atom: &str| Text::from_escaped(atom).ok().map(|text| text.as_str().to_owned());
         let site = |item: &str| {
             let mut names = item.split('.').take(MOST_SERVERS + 2).map(name);
@@ -50,7 +50,9 @@ impl Design {
         };
         let sites = field(address, "sites")
             .and_then(|list| list.split('_').take(MOST_SERVERS + 1).map(site).collect());
-        design.sites = sites.unwrap_or(design.sites);
+        if let Some(sites) = sites {
+            (design.sites, design.numbers) = (sites, numbers);
+        }
         for item in field(address, "far").unwrap_or_default().split('_') {
             if let [one, other, latency] = item.splitn(3, '.').collect::<Vec<_>>()[..]
                 && let (Ok(one @ 1..), Ok(other)) = (one.parse::<usize>(), other.parse::<usize>())

@@ -69,14 +69,15 @@ impl Numbers {
 
     /// Formats the inputs as address fields. Empty if the reader has entered nothing.
     pub(super) fn write(&self) -> String {
-        if *self == Numbers::start() {
+        let start = Numbers::start();
+        if *self == start {
             return String::new();
         }
-        let rates = [("node", &self.servers), ("rack", &self.racks)]
-            .into_iter()
-            .filter(|(_, [often, _])| often != NEVER);
+        // A failure that never happens still has a duration, for the review of what it would do.
+        let rates = [("node", &self.servers, &start.servers), ("rack", &self.racks, &start.racks)];
+        let changed = rates.into_iter().filter(|(_, rate, usual)| rate != usual);
         let rates: Vec<String> =
-            rates.map(|(domain, [often, long])| format!("{domain}.{often}.{long}")).collect();
+            changed.map(|(domain, [often, long], _)| format!("{domain}.{often}.{long}")).collect();
         let fail = if rates.is_empty() { "none".into() } else { rates.join("_") };
         let Numbers { rack_count, writes, latency, .. } = self;
         let own = LINKS
