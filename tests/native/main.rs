@@ -50,6 +50,7 @@ mod story;
 mod survival;
 mod swarm;
 mod texts;
+mod tool_links;
 mod verdicts;
 
 /// The scenario at an address, which must have no problems.
