@@ -12,7 +12,7 @@ use quorate_model::{
 };
 
 /// These fields don't change a run.
-const OF_VIEW: [&str; 11] = [
+const OF_VIEW: [&str; 18] = [
     key::AT,
     key::THEME,
     key::TEXT,
@@ -23,6 +23,13 @@ const OF_VIEW: [&str; 11] = [
     key::HEADLINE,
     key::NOTES,
     key::WHATIF,
+    key::TAB,
+    key::ALL_MESSAGES,
+    key::ALL_NODES,
+    key::EVEN_STEPS,
+    key::ZOOM,
+    key::ALL_ROWS,
+    key::ROWS,
     key::STATED,
 ];
 

@@ -145,7 +145,7 @@ fn a_local_site_says_so_and_asks_where_it_will_be_published() -> Outcome {
 }
 
 /// Keeps each download's name and first bytes, or all of its text.
-const DOWNLOADS: &str = "window.downloads = []; const blobs = new Map(), create = URL.createObjectURL;
+pub(crate) const DOWNLOADS: &str = "window.downloads = []; const blobs = new Map(), create = URL.createObjectURL;
     URL.createObjectURL = (blob) => { const url = create(blob); blobs.set(url, blob); return url };
     HTMLAnchorElement.prototype.click = async function () { downloads.push([this.download, await blobs.get(this.href).text()]) }";
 

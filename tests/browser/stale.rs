@@ -89,7 +89,8 @@ fn choosing_a_delay_adds_no_undo_step() -> Outcome {
         reader.says(".after", &said::read_at(findings.consistent_at(ns)))?;
         reader.says(".after", &said::slider(ns))?;
     }
-    assert_eq!(reader.address()?, State::open(DISK).scenario().address());
+    assert_eq!(reader.address()?, format!("{}&read-delay=1ms", State::open(DISK).scenario().address()));
+    assert_eq!(reader.js("return !document.querySelector('[name=undo]:enabled')")?, true);
     reader.check()
 }
 

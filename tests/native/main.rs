@@ -39,6 +39,7 @@ mod ring;
 mod schemes;
 mod search;
 mod settings;
+mod sight;
 mod skill;
 mod slices;
 mod source;

@@ -3,12 +3,12 @@
 use quorate_figures::{
     catalog::{Drawing, Picture, render},
     picture::{Element, Palette, Part},
-    racks::{self, Picks, Rows, tables},
+    racks::{self, Rows, tables},
     ring::Size,
 };
 use quorate_model::{
     results::Run,
-    scenario::parse,
+    scenario::{Picks, parse},
     util::{NodeId, PartitionId},
 };
 use quorate_tests::swarm::racks::ROOMS;

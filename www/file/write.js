@@ -9,7 +9,7 @@ import { pack, zippedUrlOf } from "./packing.js";
  * @property {string} address
  * @property {string} params The same address, never compressed.
  * @property {string[]} views As in the field `show` of an address.
- * @property {string[]} drawings SVG documents, from the narrowest to the widest.
+ * @property {string[]} drawings SVG documents. The last is the widest one of the picture that the file opens on.
  * @property {boolean} isLive True if the file has the simulator.
  */
 /** Reads a file of the site. @typedef {(name: string) => Promise<Uint8Array<ArrayBuffer>>} Read */

@@ -50,12 +50,15 @@ function drawingsOf(figure) {
   return urls.flatMap((url) => svgOf(url) ?? []).sort((one, other) => sizeOf(one).width - sizeOf(other).width);
 }
 
-/** The drawing that fits, at the step that the reader has reached. */
+/** The drawing that fits, at the step that the reader has reached. If only some drawings have steps, it opens on the others. */
 class Picture {
   box = make("div", { className: "still-picture" });
   #image = make("img", { draggable: false });
-  #drawings;
+  #covers;
+  #stories;
   svg;
+  /** The rows of the story that fits. @type {import("./drawing.js").Step[]} */
+  steps = [];
   /** The number of rows that are lit. Undefined before the reader steps. */
   shown;
 
@@ -64,7 +67,8 @@ class Picture {
    * @param {string} alt
    */
   constructor(drawings, alt) {
-    this.#drawings = drawings;
+    this.#covers = drawings.filter((svg) => !stepsOf(svg).length);
+    this.#stories = drawings.filter((svg) => stepsOf(svg).length);
     this.#image.alt = alt;
     this.svg = drawings[0];
     this.shown = shownOf(this.svg);
@@ -72,10 +76,22 @@ class Picture {
     this.box.addEventListener("transitionend", () => this.draw());
   }
 
+  /** True if the reader can step back from the first row to another picture. */
+  get hasCover() {
+    return this.#covers.length > 0;
+  }
+
+  /** @param {string[]} drawings */
+  #fitting(drawings) {
+    return drawings.findLast((svg) => sizeOf(svg).width - SPARE <= this.box.clientWidth) ?? drawings.at(0);
+  }
+
   draw() {
-    this.svg = this.#drawings.findLast((it) => sizeOf(it).width - SPARE <= this.box.clientWidth) ?? this.#drawings[0];
+    const cover = this.#fitting(this.#covers), story = this.#fitting(this.#stories);
+    this.svg = (this.shown === undefined ? cover ?? story : story ?? cover) ?? this.svg;
+    this.steps = story ? stepsOf(story) : [];
     // A narrower story can have fewer rows.
-    if (this.shown) this.shown = Math.min(this.shown, stepsOf(this.svg).length);
+    if (this.shown) this.shown = Math.min(this.shown, this.steps.length);
     const size = sizeOf(this.svg), isDark = getComputedStyle(this.box).color === "rgb(0, 0, 0)";
     const src = urlOf(inTheme(atStep(this.svg, this.shown), isDark));
     if (src === this.#image.src) return;
@@ -100,14 +116,23 @@ class Picture {
 function addStepper(picture, bar, status) {
   const back = make("button", { name: "back", textContent: "Back" }), next = make("button", { name: "next" }), count = make("span");
   const update = () => {
-    const { shown } = picture, all = stepsOf(picture.svg).length;
+    const { shown } = picture, all = picture.steps.length;
     back.hidden = shown === undefined;
-    back.ariaDisabled = String((shown ?? 0) <= 1);
+    back.ariaDisabled = String((shown ?? 0) <= 1 && !picture.hasCover);
     next.textContent = shown === undefined ? "Step through" : shown < all ? "Next" : "Restart";
     count.textContent = shown === undefined ? "" : `${shown} of ${all}`;
   };
+  const showCover = () => {
+    picture.shown = undefined;
+    picture.draw();
+    update();
+    bar.classList.remove("stepping");
+    status.textContent = "";
+    next.focus();
+  };
   const goTo = (/** @type {number} */ shown) => {
-    const steps = stepsOf(picture.svg);
+    const { steps } = picture;
+    if (shown === 0 && picture.hasCover) return showCover();
     if (shown < 1 || shown > steps.length) return;
     picture.shown = shown;
     picture.draw();
@@ -120,7 +145,7 @@ function addStepper(picture, bar, status) {
     scrollBy(0, Math.min(above, Math.max(below, 0)));
   };
   back.onclick = () => goTo((picture.shown ?? 0) - 1);
-  next.onclick = () => goTo((picture.shown ?? 0) % stepsOf(picture.svg).length + 1);
+  next.onclick = () => goTo((picture.shown ?? 0) % picture.steps.length + 1);
   bar.onkeydown = (key) => {
     const by = { ArrowLeft: -1, ArrowRight: 1 }[key.key];
     if (!by || key.altKey || key.metaKey) return;
@@ -160,7 +185,7 @@ export async function show(figure, { hasSimulator = true } = {}) {
   });
   figure.addEventListener("quorate-ready", () => {
     // Go on from where the reader has stepped to.
-    const steps = picture && bar.classList.contains("stepping") ? stepsOf(picture.svg) : [], shown = picture?.shown ?? 0;
+    const steps = picture && bar.classList.contains("stepping") ? picture.steps : [], shown = picture?.shown ?? 0;
     if (steps.length) setTimeout(() => figure.seek(shown < steps.length ? steps[shown - 1].ms : Infinity));
     if (press) repeat(press, root);
   }, { once: true });
@@ -184,7 +209,8 @@ export async function show(figure, { hasSimulator = true } = {}) {
       load();
     };
   }
-  const update = stepsOf(picture.svg).length > 1 ? addStepper(picture, bar, status) : undefined;
+  picture.draw();
+  const update = picture.steps.length > 1 ? addStepper(picture, bar, status) : undefined;
   const fit = () => {
     picture.draw();
     update?.();

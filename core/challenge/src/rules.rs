@@ -9,9 +9,24 @@ use quorate_model::{
 };
 
 /// The page changes these while the player only watches, so they are no part of an answer.
-const PASSING: [&str; 3] = [key::AT, key::THEME, key::TEXT];
+const PASSING: [&str; 14] = [
+    key::AT,
+    key::THEME,
+    key::TEXT,
+    key::TAB,
+    key::PANEL,
+    key::ALL_MESSAGES,
+    key::ALL_NODES,
+    key::EVEN_STEPS,
+    key::ZOOM,
+    key::ALL_ROWS,
+    key::UNFOLDED,
+    key::UNFOLDED_PARTS,
+    key::SPOTLIGHT,
+    key::READ_DELAY,
+];
 /// These only choose what the picture shows.
-const SIGHT: [&str; 4] = [key::PICTURE, key::FOLLOW, key::PICK, key::THEN];
+const SIGHT: [&str; 5] = [key::PICTURE, key::FOLLOW, key::ROWS, key::PICK, key::THEN];
 /// An answer may differ in these, but the author's count. So does the author's cluster before the change.
 const AUTHORS: [&str; 13] = [
     key::SHOW,

@@ -227,7 +227,13 @@ fn sequence_of_run(run: &Run, drawing: Drawing) -> Option<Element> {
     let height = Some(drawing.size.height).filter(|height| *height < MAX_HEIGHT);
     let (view, still) = SequenceView::still(&results, lanes.len(), height);
     let Drawing { is_flat, has_upkeep, has_legend, .. } = drawing;
-    let options = Options { is_flat, has_upkeep, has_legend, has_titles: true, ..still };
+    let options = Options {
+        is_flat: is_flat || still.is_flat,
+        has_upkeep: has_upkeep || still.has_upkeep,
+        has_legend,
+        has_titles: true,
+        ..still
+    };
     Some(sequence(&lanes, view, &options, drawing.size.width))
 }
 

@@ -32,7 +32,7 @@ impl Words<'_> {
             choice.edits.iter().try_fold(self.scenario.clone(), |next, edit| next.with_edit(edit))
         {
             explanation.what_ifs.truncate(1);
-            explanation.what_ifs.insert(0, WhatIf { choice, result: result.into(), proof });
+            explanation.what_ifs.insert(0, WhatIf { choice, result: result.into(), proof, setup: None });
         }
     }
 

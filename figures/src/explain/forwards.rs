@@ -64,7 +64,7 @@ impl Words<'_> {
                 let alone = self.scenario.modes().len() == 1;
                 if let (SuspectKind::Line(at, _), true) = (&suspect.kind, alone) {
                     cause.comparison =
-                        self.scenario.with_edits(&self.beside(&Alternative::Without(*at), claim.lane)).ok();
+                        self.scenario.with_edit(&super::what_ifs::beside(Alternative::Without(*at))).ok();
                 }
                 let instead = claim.instead.as_ref().filter(|other| other.kind != FactKind::Behind);
                 let otherwise =

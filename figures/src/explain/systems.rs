@@ -35,7 +35,7 @@ pub(super) fn amended(mut explanation: Explanation, view: &View, results: &Resul
 
 fn offered(scenario: &Scenario, label: String, edits: Vec<Edit>, result: &str) -> Option<WhatIf> {
     let proof = scenario.with_edits(&edits).ok()?;
-    Some(WhatIf { choice: Choice::new(label, edits), result: result.to_owned().into(), proof })
+    Some(WhatIf { choice: Choice::new(label, edits), result: result.to_owned().into(), proof, setup: None })
 }
 
 fn way_back(scenario: &Scenario, setup: usize, footing: &Footing) -> Option<WhatIf> {

@@ -5,10 +5,10 @@ use crate::{
     ask::{engine::Risk, words as ask_words},
     causes::{self, Nature, Proposal, Suspect},
     text::{Sentence, capital, instant, joined, lower, setting_value, several, span},
-    timeline::{editor::modes, text::action},
+    timeline::text::action,
     view::{Choice, WhatIf},
 };
-use quorate_model::scenario::{Alternative, Edit, Rule, Scenario, ScriptLine, Verb, key};
+use quorate_model::scenario::{Alternative, Edit, Rule, Scenario, ScriptLine, Verb, key, setting};
 
 /// The title and the price of a cure that is not a rule of a protocol.
 fn other_cure(key: &str, value: &str) -> (String, &'static str) {
@@ -52,7 +52,7 @@ pub(super) fn own_settings(scenarios: [&Scenario; 2], lane: usize) -> String {
 pub(super) fn risk(scenario: &Scenario, Risk { symptom, story }: Risk) -> WhatIf {
     let result = format!("It takes {}.", ask_words::takes(&story.takes)).into();
     let choice = Choice::new(ask_words::risk(symptom), scenario.edits_towards(&story.scenario));
-    WhatIf { choice, result, proof: story.scenario }
+    WhatIf { choice, result, proof: story.scenario, setup: None }
 }
 
 impl Words<'_> {
@@ -98,6 +98,7 @@ impl Words<'_> {
             choice: Choice::new(title, self.edits(what_if)),
             result: self.in_lane(what_if.lane, result).then(price),
             proof: Scenario::clone(&what_if.scenario),
+            setup: Some(what_if.lane),
         }
     }
 
@@ -147,21 +148,22 @@ impl Words<'_> {
             Proposal::Cure(key::NODES | key::RF, _) if is_sequence => {
                 return self.scenario.edits_towards(&what_if.scenario);
             }
-            Proposal::Cure(key, value) if is_sequence => Alternative::With((*key).into(), value.clone()),
+            Proposal::Cure(key, value) if is_sequence => {
+                let setup = what_if.lane.min(self.scenario.modes().len() - 1);
+                Alternative::With { setup, key: (*key).into(), value: value.clone() }
+            }
             Proposal::Cure(key, value) => return vec![Edit::written(key, value)],
             Proposal::Without(suspect) => {
                 return Suspect::removal(std::slice::from_ref(suspect), self.scenario, what_if.lane);
             }
         };
-        self.beside(&alternative, what_if.lane)
+        vec![beside(alternative)]
     }
+}
 
-    /// The edits that show a second run next to one setup.
-    pub(super) fn beside(&self, alternative: &Alternative, lane: usize) -> Vec<Edit> {
-        let alone =
-            if self.scenario.modes().len() > 1 { modes::keep(self.scenario, lane) } else { Vec::new() };
-        [alone, vec![Edit::written(key::WHATIF, alternative.words())]].concat()
-    }
+/// The edit that shows a second run next to the setups.
+pub(super) fn beside(alternative: Alternative) -> Edit {
+    Edit::set(setting::WHATIF, Some(alternative))
 }
 
 fn measured_price(what_if: &causes::WhatIf) -> Sentence {

@@ -122,8 +122,6 @@ pub struct Options {
     /// The link or the address of the scenario.
     pub link: String,
     pub form: Form,
-    /// The setup that a story tells first, if not that of the headline.
-    pub lane: Option<usize>,
     /// The causes, whose rows a story must have.
     pub pins: Pins,
     /// Replaces the view's own words, and the scenario's own headline. Empty for no words at all.
@@ -184,18 +182,7 @@ impl Options {
         };
         let (theme, link) = (scenario.theme(), scenario.address());
         let (pins, authors, pictures) = Default::default();
-        Options {
-            width,
-            theme,
-            is_moving: false,
-            link,
-            form,
-            lane: None,
-            pins,
-            headline: None,
-            authors,
-            pictures,
-        }
+        Options { width, theme, is_moving: false, link, form, pins, headline: None, authors, pictures }
     }
 }
 

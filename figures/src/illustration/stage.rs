@@ -32,7 +32,7 @@ impl Illustration {
         results: &Results,
         options: &Options,
     ) -> Option<Self> {
-        let (telling, (headline, setups)) = (Telling::new(results, options.lane)?, words(view, results));
+        let (telling, (headline, setups)) = (Telling::new(results, None)?, words(view, results));
         let name = (telling.setups > 1).then(|| format!("The picture shows “{}”.", telling.title));
         let notes: Vec<String> = name.into_iter().chain(setups).collect();
         let moment = |shot: &Shot| Moment {

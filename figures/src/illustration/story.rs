@@ -16,8 +16,11 @@ const HEIGHT: f64 = 620.0;
 
 /// Finds the causes of a story, which takes tens of runs.
 pub fn pins(view: &View, results: &Results) -> Pins {
-    let Some(main) = timeline::stories(results).map(|stories| stories.main) else { return Pins::default() };
-    story::pins(&at_once(async |pace| explain_run(view, (*results.run).clone(), None, pace).await), main)
+    if timeline::stories(results).is_none() {
+        return Pins::default();
+    }
+    let explanation = at_once(async |pace| explain_run(view, (*results.run).clone(), None, pace).await);
+    timeline::pins(results, Some(&explanation))
 }
 
 fn scene<'a>(telling: &'a Telling, pins: &'a Pins) -> Scene<'a> {
@@ -47,14 +50,13 @@ pub(super) fn words(view: &View, results: &Results) -> (Headline, Vec<String>) {
     (headline, lines)
 }
 
-/// `lane` chooses another setup than that of the headline. `None` unless the results have a replicated run.
+/// `lane` chooses another setup than the one that is shown. `None` unless the results have a replicated run.
 pub fn mermaid(view: &View, results: &Results, pins: &Pins, lane: Option<usize>) -> Option<String> {
     let (telling, stories) = (Telling::new(results, lane)?, timeline::stories(results)?);
-    let headline = if telling.lane == stories.main {
-        words(view, results).0.title.into()
-    } else {
-        telling.title.clone()
-    };
+    // The answer to a "What if" has a headline of its own.
+    let of_headline = if timeline::shows_alternative(results) { stories.setups.len() } else { stories.main };
+    let headline =
+        if telling.lane == of_headline { words(view, results).0.title.into() } else { telling.title.clone() };
     let headline = super::authors_headline(results).filter(|own| !own.is_empty()).unwrap_or(headline);
     let (title, notes) = match &results.run.scenario().narration().title {
         Some(title) => (title.clone(), vec![headline]),
@@ -70,7 +72,7 @@ pub fn mermaid(view: &View, results: &Results, pins: &Pins, lane: Option<usize>)
 
 impl Illustration {
     pub(super) fn of_story(view: &View, results: &Results, options: &Options) -> Option<Self> {
-        let (telling, (headline, setups)) = (Telling::new(results, options.lane)?, words(view, results));
+        let (telling, (headline, setups)) = (Telling::new(results, None)?, words(view, results));
         let diagram = story::diagram(scene(&telling, &options.pins), (options.width - 2.0 * MARGIN, HEIGHT));
         let (picture, film) = (diagram.picture(), diagram.film());
         let shots: Vec<&Shot> =

@@ -20,12 +20,12 @@ pub struct Embedded {
     start: Scenario,
 }
 
-/// True unless a reader has changed more than the key to follow and the instant.
+/// True unless a reader has changed more than the key to follow, the instant and the sight.
 pub fn is_unchanged(now: &Scenario, start: &Scenario) -> bool {
     let at_end = |scenario: &Scenario| {
         scenario.with_edit(&Edit::written(key::AT, "end")).unwrap_or_else(|_| scenario.clone())
     };
-    is_same_but_key(&at_end(now), &at_end(start))
+    is_same_but_key(&at_end(&now.without_sight()), &at_end(&start.without_sight()))
 }
 
 impl Embedded {
@@ -168,6 +168,12 @@ mod tests {
         assert!(figure.control("crash tim").is_err_and(|error| error.contains("crash time")));
         assert!(figure.control("vnode").is_err_and(|error| error.contains("there is no")));
         assert!(figure.pictures("keys", false).is_err() && figure.pictures("cake", false).is_err());
+    }
+
+    #[test]
+    fn the_authors_words_stay_while_the_reader_only_looks() {
+        const START: &str = "v=2&s=quarter";
+        assert!(embedded(&format!("{START}&pick=user-3A7&spotlight=key"), START).is_unchanged());
     }
 
     #[test]

@@ -61,7 +61,7 @@ use controls::{Look, Moment, Used, Widget};
 use picture::{NAMED, STORY, Wish};
 use quorate_model::{
     results::Run,
-    scenario::{Edit, Pane, Scenario, key, parse},
+    scenario::{Edit, Pane, Scenario, parse, setting},
 };
 use theatre::{STAGE, Theatre};
 use toolkit::Scope;
@@ -257,7 +257,7 @@ fn view_headline(now: &Scene) -> String {
 }
 
 fn is_same_but_key(now: &Scenario, start: &Scenario) -> bool {
-    now.with_edit(&Edit::written(key::PICK, start.pick().escaped())).as_ref() == Ok(start)
+    now.with_edit(&Edit::set(setting::PICK, start.get(setting::PICK))).as_ref() == Ok(start)
 }
 
 /// Extracts the argument from `name`: "D" from `keys of D`, if `known` is `keys of `. If `known` has no trailing space, it takes

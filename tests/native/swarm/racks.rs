@@ -3,11 +3,11 @@
 use quorate_figures::{
     copy_rows::{Member, Spot},
     picture::Room,
-    racks::{Picks, Rows},
+    racks::Rows,
 };
 use quorate_model::{
     results::Run,
-    scenario::{parse, preset},
+    scenario::{Picks, parse, preset},
     util::{NodeId, Unit},
 };
 use quorate_test_kit::bulk;

@@ -28,11 +28,9 @@ pub(crate) type Dispatch = Callback<Action>;
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct Instant(pub(crate) u64);
 
-/// Facts about the screen that the scenario doesn't have. Views note them here for the share dialog, so nothing is drawn again when they change.
+/// Results that a view has computed. It notes them here for the share dialog, so nothing is drawn again when they change.
 #[derive(Default)]
 pub(crate) struct Shown {
-    /// The setup whose story is told.
-    pub(crate) setup: std::cell::Cell<Option<usize>>,
     /// The finished trials of stale reads. Without them, a picture would make its own rough estimate.
     pub(crate) trials: std::cell::RefCell<Option<Shared<TrialResults>>>,
 }

@@ -6,8 +6,8 @@ use crate::{
         form_elements::{CHEVRON, button, check, icon, on_click},
     },
     controls::kinds,
-    state::{Action, State},
-    views::{DIAGRAMS, choosing, is_replicated},
+    state::{Action, State, choosing, is_replicated},
+    views::DIAGRAMS,
 };
 use quorate_figures::{
     Shared,
@@ -16,7 +16,7 @@ use quorate_figures::{
     view::Entry,
 };
 use quorate_model::{
-    scenario::{DiagramKind, Pane, Scenario, Show},
+    scenario::{DiagramKind, Pane, Scenario, Show, Sight},
     util::Named,
 };
 use std::{cell::Cell, rc::Rc};
@@ -70,11 +70,16 @@ pub(super) fn PictureMenu(PictureMenuProps { state, dispatch, on_present }: &Pic
             let onclick = action.map_or_else(|| close.reform(|_| ()), |action| on_click(&closing, action));
             html! { <button type="button" {name} aria-pressed={is_shown} {onclick}>{ label }</button> }
         };
+        let sight = state.scenario().sight();
+        let on_all_messages = closing.reform({
+            let sight = sight.clone();
+            move |has_all_messages| Action::Look(Sight { has_all_messages, ..sight.clone() })
+        });
         html! {
             <>
                 { for all.iter().cloned().map(item) }
                 if is_replicated(state.scenario()) && state.scenario().diagram(true) == DiagramKind::Scale {
-                    { check("upkeep", "All messages", state.has_all_messages(), &closing.reform(Action::AllMessages)) }
+                    { check("upkeep", "All messages", sight.has_all_messages, &on_all_messages) }
                 }
                 if !state.scenario().is_challenge() {
                     { for side_by_side(&state, &closing, &alone) }

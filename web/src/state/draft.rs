@@ -6,7 +6,7 @@ use quorate_model::scenario::{Edit, Example, Scenario, Vocabulary};
 use quorate_notation::notation::{self, Reading, Remark, Reworded};
 use std::{cell::RefCell, rc::Rc};
 
-/// The page sets these while the reader only watches, so they don't change the text.
+/// The page sets these, and the sight, while the reader only watches, so they don't change the text.
 const LOOK: [(&str, &str); 3] = [("at", "end"), ("theme", "auto"), ("text", "normal")];
 
 /// Hides a line from the reader of texts for a moment.
@@ -54,7 +54,8 @@ fn with_look(scenario: &Scenario, from: Option<&Scenario>) -> Scenario {
         it.with_edit(&Edit::written(key, from.map_or_else(|| (*usual).into(), |from| from.setting(key))))
             .unwrap_or(it)
     };
-    LOOK.iter().fold(scenario.clone().with_vocabulary(Vocabulary::FULL), set)
+    let sight = from.map_or_default(|from| from.sight().clone());
+    LOOK.iter().fold(scenario.with_sight(sight).with_vocabulary(Vocabulary::FULL), set)
 }
 
 /// The comment that follows other words on a line.

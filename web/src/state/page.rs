@@ -8,8 +8,8 @@ use quorate_figures::{
 use quorate_model::{
     results::{Engines, Run},
     scenario::{
-        Attachment, Edit, Keys, Pane, Parsed, PlacementKind, Problem, Scenario, SchemeKind, Show, Vocabulary,
-        key,
+        Attachment, Edit, Keys, Pane, Parsed, PlacementKind, Problem, Scenario, SchemeKind, Show, Sight,
+        Vocabulary, key,
     },
     util::{Pace, at_once},
     workload::UserKeys,
@@ -17,6 +17,7 @@ use quorate_model::{
 use std::rc::Rc;
 
 mod challenge;
+mod sight;
 
 /// The maximum number of undo steps.
 const MAX_UNDO_STEPS: usize = 200;
@@ -49,8 +50,6 @@ pub struct State {
     referee: Option<&'static Referee>,
     /// True from the arrival of an example until the reader does something.
     may_play: bool,
-    /// True if the timing diagram shows every node and message.
-    has_all_messages: bool,
     arrivals: u32,
     /// Keys from the user's own file. The scenario has only their count and a digest.
     user_keys: Option<Shared<UserKeys>>,
@@ -105,8 +104,10 @@ pub enum Action {
     Write(Rc<Typed>, Option<Shared<Scenario>>),
     /// Applies the suggested fix for an invalid address field. The number is an index into [`State::problems`].
     UseHint(usize),
-    /// Shows every node and message in the timing diagram, or only those that matter. This isn't an edit.
-    AllMessages(bool),
+    /// Chooses or opens something in the picture. The link keeps it, but it isn't an edit and can't be undone.
+    Look(Sight),
+    /// Makes the edits of a "What if", and shows its answer. The number is the setup that it is about.
+    WhatIf(Rc<[Edit]>, Option<usize>),
     /// Closes the list of problems with the address.
     Dismiss,
     /// Lazily loaded code has arrived. Registers the computations that it provides.
@@ -144,7 +145,6 @@ impl State {
             views,
             referee: None,
             may_play,
-            has_all_messages: false,
             arrivals: 0,
             plan: None,
             past: Rc::default(),
@@ -257,8 +257,8 @@ impl State {
             && at_end(self.scenario()) == at_end(other.scenario())
     }
 
-    const fn counters(&self) -> (u32, u32, u32, bool, bool) {
-        (self.replays, self.parts, self.arrivals, self.may_play, self.has_all_messages)
+    const fn counters(&self) -> (u32, u32, u32, bool) {
+        (self.replays, self.parts, self.arrivals, self.may_play)
     }
 
     pub fn problems(&self) -> &[Problem] {
@@ -283,10 +283,6 @@ impl State {
     /// True if the run has just arrived, and should play by itself.
     pub const fn may_play(&self) -> bool {
         self.may_play
-    }
-
-    pub const fn has_all_messages(&self) -> bool {
-        self.has_all_messages
     }
 
     /// A counter that goes up with each example or link that is opened.
@@ -335,7 +331,8 @@ impl State {
             }
             Action::Write(typed, scenario) => next.write(self, typed, scenario.as_deref()),
             Action::UseHint(at) => next.use_hint(*at),
-            Action::AllMessages(is_on) => next.has_all_messages = *is_on,
+            Action::Look(sight) => next.set_run(next.scenario().with_sight(sight.clone())),
+            Action::WhatIf(edits, setup) => next.what_if(edits, *setup),
             Action::Dismiss => next.problems.clear(),
             Action::AddPart(engines) => {
                 next.plan(next.scenario().clone(), *engines);
@@ -411,7 +408,11 @@ impl State {
         self.drag = None;
         let detour = self.detour.take().filter(|detour| is_same_cluster(&detour[1], self.scenario()));
         let origin = detour.map_or_else(|| self.scenario().clone(), |detour| detour[0].clone());
-        let next = if Kind::of(&origin) == kind { Some(origin.clone()) } else { kind.showing(&origin) };
+        let next = if Kind::of(&origin) == kind {
+            Some(origin.clone())
+        } else {
+            kind.showing(&origin.without_sight())
+        };
         match next {
             Some(next) => {
                 self.set_scenario(with(&LOOK[1..], self.scenario(), next));
@@ -513,7 +514,7 @@ impl State {
         self.set(scenario, self.typed.clone());
     }
 
-    /// Adds an undo step, unless only the instant or the display settings change.
+    /// Adds an undo step, unless only the instant, the sight or the display settings change.
     fn set(&mut self, scenario: Scenario, typed: Option<Rc<Typed>>) {
         let is_same = scenario == *self.scenario();
         if typed != self.typed || !(is_same || is_same_cluster(&scenario, self.scenario())) {
@@ -579,7 +580,8 @@ impl State {
                 self.problems.clear();
                 let has_theme = scenario.theme() != quorate_model::scenario::Theme::Auto;
                 let kept = if has_theme { &LOOK[2..] } else { &LOOK[1..] };
-                (Some(typed.text.clone()), with(kept, self.scenario(), scenario.clone()))
+                let next = sight::after_typing(self.scenario(), scenario);
+                (Some(typed.text.clone()), with(kept, self.scenario(), next))
             }
             // The editor doesn't know of a good text that is still being computed.
             (None, Some(old)) if before.is_typing => (old.good.clone(), self.scenario().clone()),
@@ -689,9 +691,9 @@ fn with(keys: &[&str], from: &Scenario, to: Scenario) -> Scenario {
     keys.iter().fold(to, |to, key| to.with_edit(&Edit::written(key, from.setting(key))).unwrap_or(to))
 }
 
-/// True if two scenarios are the same, apart from the instant and the display settings.
+/// True if two scenarios are the same, apart from the instant, the sight and the display settings.
 fn is_same_cluster(one: &Scenario, other: &Scenario) -> bool {
-    at_end(&with(&LOOK, other, one.clone())) == at_end(other)
+    at_end(&with(&LOOK, other, one.without_sight())) == at_end(&other.without_sight())
 }
 
 /// Moves a scenario to the end of its run, so that comparisons ignore the instant shown.

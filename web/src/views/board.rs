@@ -44,8 +44,8 @@ fn Figure(FigureProps { board: BoardView { view, draw, hint }, view: props }: &F
     let (is_page, (stage, room)) = (props.widget.is_none(), use_stage(props, false));
     let track = (*use_memo(props.results.clone(), view.track)).clone();
     let playing = use_player(props, &track, &stage, None);
-    let (tab, on_tab) = use_choice::<Option<usize>>();
-    let format = Format { height: room.height, tab, ..room.width.into() };
+    let on_tab = props.look(|sight, panel| sight.panel = Some(panel));
+    let format = Format { height: room.height, tab: props.sight().panel, ..room.width.into() };
     let results = Results { at_ns: playing.at_ns, ..props.results.clone() };
     let board = Shared(use_memo((results, format), |(results, format)| draw(results, *format, !is_page)));
     let (picture, handlers) = use_board(&board, view.title, props.has_controls());
@@ -53,7 +53,7 @@ fn Figure(FigureProps { board: BoardView { view, draw, hint }, view: props }: &F
     let tab_words: usize = titles.iter().take(3).map(|title| words_on_screen(title)).sum();
     let words = tab_words + words_on_screen(&track.position(track.until_ns()));
     let picture = unscaled(picture, board.height_with_tabs(), room);
-    let figure = html! { <div class="stage" ref={stage}>{ pages(&titles, board.shown_tab, &on_tab.reform(Some)) }{ picture }</div> };
+    let figure = html! { <div class="stage" ref={stage}>{ pages(&titles, board.shown_tab, &on_tab) }{ picture }</div> };
     let setting = widget_control(props, &props.results, |panel| first_control(view, panel));
     let drawer = match props.tab() {
         Some(Tab::Settings) => {

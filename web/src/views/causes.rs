@@ -1,7 +1,7 @@
 //! The causes, the offers under "What if", and the steps in "Why". They are found after the headline is
 //! on the page, in slices, and never during a drag.
 
-use super::{bundles, details::fold, offer::card};
+use super::{bundles, details::fold, offer::what_if};
 use crate::{
     components::Dispatch,
     parts::part,
@@ -60,8 +60,9 @@ pub(crate) fn use_explanation(state: &State) -> Explained {
             && !state.is_dragging()
             && !state.scenario().is_challenge()
     });
-    // Neither the instant nor the picture changes the causes.
-    let plain = state.scenario().without_alternative().with_edit(&Edit::written(key::AT, "end")).ok();
+    // Neither the instant, nor the picture, nor its sight changes the causes.
+    let plain =
+        state.scenario().without_sight().without_alternative().with_edit(&Edit::written(key::AT, "end")).ok();
     let question = view.zip(plain.map(|it| it.with_edit(&Edit::written(key::PICTURE, "auto")).unwrap_or(it)));
     let (run, before) = (state.run().clone(), use_before(state, question.as_ref().map(|(_, it)| it)));
     let answer = use_state(|| None::<(Scenario, Shared<Explanation>)>);
@@ -195,9 +196,7 @@ pub(super) struct WhatIfsProps {
 #[component]
 pub(super) fn WhatIfs(WhatIfsProps { dispatch }: &WhatIfsProps) -> Html {
     let explanation = use_known();
-    let offer = |WhatIf { choice, result, .. }: &WhatIf| {
-        card(("what-if", ""), choice, Some(result.to_string()), dispatch)
-    };
+    let offer = |offered: &WhatIf| what_if("", offered, Some(offered.result.to_string()), dispatch);
     let offers: Vec<Html> = explanation.iter().flat_map(|known| &known.what_ifs).map(offer).collect();
     let no_cure = explanation.as_ref().map(|it| it.no_cure.to_string()).filter(|it| !it.is_empty());
     html! {

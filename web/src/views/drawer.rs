@@ -18,6 +18,7 @@ use crate::{
     controls::{ControlsProps, Settings},
     page::Tab,
 };
+use quorate_figures::timeline::shows_alternative;
 use quorate_figures::{
     text::anchor,
     view::{Headline, Results, View},
@@ -90,6 +91,7 @@ fn why(
             if !is_first { <h2>{ view.title }</h2> }
             <section class="because">
                 <Prose class="again" paragraphs={Vec::from_iter((!second.is_empty()).then(|| second.to_string()))} />
+                if shows_alternative(results) { <h3 class="label">{ "Without this change" }</h3> }
                 if is_first { <Causes /><Checks /> }
                 <Prose paragraphs={because} />
                 { for headline.evidence().into_iter().map(sources) }

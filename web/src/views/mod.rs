@@ -28,14 +28,14 @@ pub(crate) use drawer::DrawerContents;
 pub(crate) use extras::{EXTRAS, Extras};
 pub(crate) use loading::placeholder;
 pub(crate) use player::{Command, Commands};
-pub(crate) use sequence::{DIAGRAMS, choosing, load_diagrams, load_stage, loaded_stage};
+pub(crate) use sequence::{DIAGRAMS, load_diagrams, load_stage, loaded_stage};
 pub(crate) use stale_reads::SpawnWorker;
 pub(crate) use story::heading;
 
 use crate::{
     components::{Dispatch, Notes},
     controls::Panel,
-    state::State,
+    state::{Action, State, is_replicated},
 };
 use loading::Loading;
 use quorate_figures::{
@@ -45,7 +45,7 @@ use quorate_figures::{
 };
 use quorate_model::{
     results::Run,
-    scenario::{DiagramKind, Pane, Scenario, key},
+    scenario::{DiagramKind, Pane, Scenario, Sight, key},
     util::Named,
 };
 use std::rc::Rc;
@@ -102,6 +102,20 @@ impl ViewProps {
         if scenario.setting(key::PICTURE) == "auto" { self.usual_diagram() } else { scenario.diagram(false) }
     }
 
+    fn sight(&self) -> &Sight {
+        self.state.scenario().sight()
+    }
+
+    /// A callback that changes what the picture shows, and so the link.
+    fn look<T: 'static>(&self, change: impl Fn(&mut Sight, T) + 'static) -> Callback<T> {
+        let shown = self.sight().clone();
+        self.dispatch.reform(move |value| {
+            let mut sight = shown.clone();
+            change(&mut sight, value);
+            Action::Look(sight)
+        })
+    }
+
     /// The open tab of the drawer, once its contents have loaded.
     fn tab(&self) -> Option<crate::page::Tab> {
         Some(self.frame.as_ref()?.open()?.0)
@@ -153,11 +167,6 @@ fn board_room(boards: usize, has_strip: bool) -> Room {
         width: ((width - rail) / boards as f64 - GAP - 2.0 * INSET).round().max(120.0),
         height: Some((height - 2.0 * GAP - TOP - dock).max(200.0)),
     }
-}
-
-/// True if the first view tells a replicated run, which has several pictures.
-pub(crate) fn is_replicated(scenario: &Scenario) -> bool {
-    matches!(catalog::Kind::of(scenario).pane, Pane::Time | Pane::Leaders | Pane::Raft)
 }
 
 /// Settings for a view that is shown in an embedded widget.

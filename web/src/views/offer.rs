@@ -1,4 +1,5 @@
 //! The one thing that the playground offers to do next: the best "What if", the story that a lucky run has missed, or else the view's first suggestion.
+//! While the answer to a "What if" is shown, it offers the way back.
 
 use super::{causes::Explained, story::Fitted};
 use crate::{
@@ -11,6 +12,7 @@ use crate::{
 use quorate_figures::{
     Shared,
     text::words_on_screen,
+    timeline::{editor::modes::end_what_if, shows_alternative},
     view::{Choice, Results, View, WhatIf},
 };
 use yew::prelude::*;
@@ -40,12 +42,17 @@ pub(super) fn Offer(OfferProps { view, state, results, dispatch, is_question, ro
         settled.replace((results.clone(), explained));
     }
     let offer = use_memo((settled.borrow().clone(), *room), |((results, explained), room)| match explained {
+        _ if shows_alternative(results) => {
+            card(("before", "Back"), &Choice::new("Take this change back", [end_what_if()]), dispatch)
+        }
         Explained::Pending => Html::default(),
-        Explained::Known(known) if let Some(WhatIf { choice, result, .. }) = known.what_ifs.first() => {
+        Explained::Known(known)
+            if let Some(offered @ WhatIf { choice, result, .. }) = known.what_ifs.first() =>
+        {
             let spare = Fitted::new(&view.whole_headline(results), state, *room).spare + TITLE_WORDS;
             let result = Some(result.to_string())
                 .filter(|result| words_on_screen(result) + words_on_screen(&choice.label) <= spare);
-            card(("what-if", "What if"), choice, result, dispatch)
+            what_if("What if", offered, result, dispatch)
         }
         Explained::Known(known) if let Some(risk) = &known.risk => {
             // The story replaces the run. As edits, it would keep this cluster as its past.
@@ -58,20 +65,25 @@ pub(super) fn Offer(OfferProps { view, state, results, dispatch, is_question, ro
         }
         Explained::Known(_) | Explained::Absent => {
             let first = (view.suggestions)(results).into_iter().next();
-            first.map_or_default(|choice| card(("next", "Try next"), &choice, None, dispatch))
+            first.map_or_default(|choice| card(("next", "Try next"), &choice, dispatch))
         }
     });
     html! { <div class={classes!("next", state.is_dragging().then_some("stale"), is_question.then_some("secret"))} aria-busy={is_pending.then_some("true")}>{ (*offer).clone() }</div> }
 }
 
-/// An offer as a button. The label is empty if the button is in a list with its own heading.
-pub(super) fn card(
-    kind: (&'static str, &'static str),
-    choice: &Choice,
+/// A button that shows the answer. The label is empty if the button is in a list with its own heading.
+pub(super) fn what_if(
+    label: &'static str,
+    WhatIf { choice, setup, .. }: &WhatIf,
     result: Option<String>,
     dispatch: &Dispatch,
 ) -> Html {
-    button(kind, &choice.label, result, on_click(dispatch, Action::Edits(choice.edits.clone().into())))
+    let action = Action::WhatIf(choice.edits.clone().into(), *setup);
+    button(("what-if", label), &choice.label, result, on_click(dispatch, action))
+}
+
+fn card(kind: (&'static str, &'static str), choice: &Choice, dispatch: &Dispatch) -> Html {
+    button(kind, &choice.label, None, on_click(dispatch, Action::Edits(choice.edits.clone().into())))
 }
 
 fn button(

@@ -156,6 +156,7 @@ fn use_news(text: Option<String>, state: &State) -> String {
 /// The author's notes. The playground has our headline, so it also quotes the author's.
 fn authors_words(scenario: &Scenario, is_on_page: bool) -> Html {
     let headline = scenario
+        .view()
         .headline
         .as_ref()
         .map(AuthorsHeadline::words)

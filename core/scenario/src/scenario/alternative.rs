@@ -8,12 +8,12 @@ use alloc::{format, string::String};
 pub enum Alternative {
     /// The script lacks the line with this index.
     Without(usize),
-    /// A setting has another value.
-    With(String, String),
+    /// A setting has another value in the setup with this index.
+    With { setup: usize, key: String, value: String },
 }
 
 impl Alternative {
-    /// Reads `drop.2` or `ack.semi.1`. Events count from 1.
+    /// Reads `drop.2` or `ack.semi.1`, or `2.ack.semi.1` for another setup than the first. Events and setups count from 1.
     pub(super) fn read(value: &str) -> Result<Option<Self>, Problem> {
         match value.split_once('.') {
             None if value == "none" => Ok(None),
@@ -21,7 +21,14 @@ impl Alternative {
                 Ok(Some(Alternative::Without(number(line, 1..=limit::SCRIPT_LINES as u32)? as usize - 1)))
             }
             Some((key, value)) if super::Rule::find(key).is_some() => {
-                Ok(Some(Alternative::With(key.into(), value.into())))
+                Ok(Some(Alternative::With { setup: 0, key: key.into(), value: value.into() }))
+            }
+            Some((setup, rule))
+                if let Some((key, value)) = rule.split_once('.')
+                    && super::Rule::find(key).is_some() =>
+            {
+                let setup = number(setup, 1..=limit::MODES)? as usize - 1;
+                Ok(Some(Alternative::With { setup, key: key.into(), value: value.into() }))
             }
             _ => Err(Problem::new(Code::Word, value, "is neither an event to drop nor a rule with a value")
                 .suggest("drop.1")),
@@ -32,7 +39,8 @@ impl Alternative {
     pub fn words(&self) -> String {
         match self {
             Alternative::Without(at) => format!("drop.{}", at + 1),
-            Alternative::With(key, value) => format!("{key}.{value}"),
+            Alternative::With { setup: 0, key, value } => format!("{key}.{value}"),
+            Alternative::With { setup, key, value } => format!("{}.{key}.{value}", setup + 1),
         }
     }
 }
@@ -42,7 +50,7 @@ impl From<&Alternative> for Edit {
     fn from(alternative: &Alternative) -> Edit {
         match alternative {
             Alternative::Without(at) => Edit::RemoveLine(*at),
-            Alternative::With(key, value) => Edit::written(key, value),
+            Alternative::With { key, value, .. } => Edit::written(key, value),
         }
     }
 }
@@ -59,9 +67,20 @@ impl Scenario {
         alone
     }
 
+    /// The index of the setup that the alternative differs from.
+    pub fn setup_of_alternative(&self) -> usize {
+        match self.alternative() {
+            Some(Alternative::With { setup, .. }) => (*setup).min(self.modes().len() - 1),
+            Some(Alternative::Without(_)) | None => 0,
+        }
+    }
+
     /// The scenario to show next to this one. `None` if there is no alternative, or it doesn't fit.
     pub fn alternative_scenario(&self) -> Option<Scenario> {
-        self.without_alternative().only_mode(0).with_edit(&self.alternative()?.into()).ok()
+        self.without_alternative()
+            .only_mode(self.setup_of_alternative())
+            .with_edit(&self.alternative()?.into())
+            .ok()
     }
 
     /// The line that the alternative lacks, as it will be after an edit. `None` if the edit removes it.
@@ -95,6 +114,17 @@ mod tests {
         assert_eq!(after(Edit::ReplaceLine(1, ScriptLine::read("2.kill.n1").unwrap())), "drop.1");
         assert_eq!(after(Edit::AddLine(ScriptLine::read("9.get.x").unwrap())), "drop.3");
         assert_eq!(after(Edit::RemoveLine(1)), "none");
+    }
+
+    #[test]
+    fn an_alternative_can_differ_from_a_later_setup() {
+        const LATER: &str = "v=2&s=crash-modes&whatif=3.ship.12ms";
+        let scenario = parse(LATER).scenario;
+        assert_eq!(scenario.address(), LATER);
+        assert_eq!(
+            scenario.alternative_scenario().unwrap().modes()[0].leader.ack,
+            scenario.modes()[2].leader.ack
+        );
     }
 
     #[test]

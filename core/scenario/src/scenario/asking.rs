@@ -98,6 +98,7 @@ impl Scenario {
             diagram: DiagramKind::Auto,
             alternative: None,
             followed_event: None,
+            sight: super::Sight::default(),
             ..setup.view
         };
         setup

@@ -69,6 +69,7 @@ mod settling;
 mod setups;
 mod several_leaders;
 mod show;
+mod sight;
 mod staleness_options;
 mod stated;
 mod system;
@@ -123,6 +124,7 @@ pub use settings::{
 pub use settling::{NextStep, Unfinished, copied_ns, next_step};
 pub use setups::Setups;
 pub use show::{Pane, Show};
+pub use sight::{Picks, Sight, Spotlight};
 pub use staleness_options::{LatencySource, StalenessOptions};
 pub use stated::Mention;
 pub use text::{Text, TextError, is_control};

@@ -2,7 +2,7 @@
 
 use super::{
     Alternative, AuthorsHeadline, DiagramKind, KeyPicture, Narration, NoteSubject, Pane, Scenario,
-    SchemeKind, Show, Text,
+    SchemeKind, Show, Sight, Text,
 };
 use alloc::{string::String, vec::Vec};
 use strum::{IntoStaticStr, VariantArray};
@@ -32,6 +32,7 @@ pub struct View {
     pub narration: Narration,
     pub headline: Option<AuthorsHeadline>,
     pub notes: Vec<(NoteSubject, String)>,
+    pub sight: Sight,
     pub theme: Theme,
     pub text: TextSize,
 }
@@ -92,6 +93,7 @@ impl View {
             narration: Narration::default(),
             headline: None,
             notes: Vec::new(),
+            sight: Sight::default(),
             theme: Theme::Auto,
             text: TextSize::Normal,
         }

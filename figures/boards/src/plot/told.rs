@@ -200,7 +200,7 @@ impl Chapter {
         };
         let (choice, result) = (Choice::new(line.clone(), scenario.edits_towards(cured)), sentence.clone());
         self.rows.push(Row { kind: RowKind::Cure(line), time: "What if".into(), ..Row::new(0, sentence) });
-        WhatIf { choice, result: result.into(), proof: cured.clone() }
+        WhatIf { choice, result: result.into(), proof: cured.clone(), setup: None }
     }
 }
 

@@ -22,6 +22,8 @@ pub enum Part {
     SecondCopy(PartitionId, NodeId),
     /// The key whose path through the cluster the reader follows.
     Key,
+    /// One of the keys that the author has named, by its index.
+    NamedKey(u32),
     /// The "+" that adds to the cluster.
     Plus,
     Message(u8, MessageAt),
@@ -83,6 +85,7 @@ impl Part {
             Part::Copy(partition, id) => ("copy", &[partition.0, id.0]),
             Part::SecondCopy(partition, id) => ("second", &[partition.0, id.0]),
             Part::Key => ("key", &[]),
+            Part::NamedKey(at) => ("key", &[at]),
             Part::Plus => ("plus", &[]),
             Part::Message(lane, at) => ("message", &[lane.into(), at.0]),
             Part::Arrowhead(lane, at) => ("arrowhead", &[lane.into(), at.0]),
@@ -119,6 +122,7 @@ impl Part {
             ("copy", &[partition, id]) => Part::Copy(PartitionId(partition), NodeId(id)),
             ("second", &[partition, id]) => Part::SecondCopy(PartitionId(partition), NodeId(id)),
             ("key", []) => Part::Key,
+            ("key", &[at]) => Part::NamedKey(at),
             ("plus", []) => Part::Plus,
             ("message", &[lane, at]) => Part::Message(lane as u8, MessageAt(at)),
             ("arrowhead", &[lane, at]) => Part::Arrowhead(lane as u8, MessageAt(at)),
@@ -167,7 +171,7 @@ mod tests {
 
     #[test]
     fn every_name_is_read_back() {
-        let names = "n4 r2 d1 g1 c2 p7 look-r2 range-0 token-2-5 copy-1-3 second-2-1 key plus message-1-12 arrowhead-0-3 \
+        let names = "n4 r2 d1 g1 c2 p7 look-r2 range-0 token-2-5 copy-1-3 second-2-1 key key-2 plus message-1-12 arrowhead-0-3 \
             operation-2-1 actor-0-1 lifeline-0-2 site-0-4 wire-1-0-3 event-0-9 repair-0-2 knob-0-1 keep-1 close-2 others-1 fold-0 clock \
             addition-3 quorum-3-1 hash-2-3 target-8";
         for name in names.split_whitespace() {

@@ -68,4 +68,6 @@ pub struct WhatIf {
     /// The result of the change, and its price.
     pub result: Sentence,
     pub proof: Scenario,
+    /// The index of the setup whose result it changes, if it is about one.
+    pub setup: Option<usize>,
 }

@@ -54,8 +54,8 @@ impl Picture {
     }
 
     /// `opened` is the band that the reader has pressed.
-    pub fn live(&self, run: &Run, room: Room, opened: Option<usize>, has_buttons: bool) -> Element {
-        picture::draw(run, &self.comparison, room, opened, has_buttons)
+    pub fn live(&self, run: &Run, room: Room, has_buttons: bool) -> Element {
+        picture::draw(run, &self.comparison, room, has_buttons)
     }
 
     /// Without `has_others`, it has only the cluster's own scheme.
@@ -66,6 +66,6 @@ impl Picture {
         } else {
             1 + usize::from(comparison.has_second)
         });
-        picture::draw(run, &comparison, width.into(), None, false)
+        picture::draw(run, &comparison, width.into(), false)
     }
 }

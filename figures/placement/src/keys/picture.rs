@@ -30,13 +30,7 @@ pub(super) struct Layout<'a> {
     pub(super) has_buttons: bool,
 }
 
-pub(super) fn draw(
-    run: &Run,
-    comparison: &Comparison,
-    room: Room,
-    opened: Option<usize>,
-    has_buttons: bool,
-) -> Element {
+pub(super) fn draw(run: &Run, comparison: &Comparison, room: Room, has_buttons: bool) -> Element {
     let (width, is_wide) = (room.width, room.width >= WIDE);
     let inset = if is_wide { 16.0 } else { 8.0 };
     let longest = comparison.keys.iter().map(|key| Ink::LABEL.width(key)).fold(0.0, f64::max);
@@ -51,7 +45,8 @@ pub(super) fn draw(
         let layout =
             Layout { run, comparison, columns, width, is_wide, inset, reasons, left, pitch, has_buttons };
         (0..comparison.bands.len()).fold((Element::group(), top), |(drawn, y), at| {
-            let (band, bottom) = band::draw(&layout, at, y, has_all || at < own || Some(at) == opened);
+            let (band, bottom) =
+                band::draw(&layout, at, y, has_all || at < own || Some(at) == run.scenario().sight().panel);
             (drawn.child(band), bottom + BETWEEN_BANDS)
         })
     };
@@ -77,23 +72,25 @@ mod tests {
 
     const NAMED: &str = "quarter&named=Alice_Bob_Carol";
 
-    fn drawn(rest: &str, (width, height): (f64, Option<f64>), opened: Option<usize>) -> Element {
+    fn drawn(rest: &str, (width, height): (f64, Option<f64>)) -> Element {
         let run = Run::new(parse(&format!("v=2&s={rest}")).scenario);
-        Picture::new(&run).expect("keys").live(&run, Room { width, height }, opened, true)
+        Picture::new(&run).expect("keys").live(&run, Room { width, height }, true)
     }
 
     #[test]
     fn other_schemes_are_closed_until_they_are_pressed() {
-        let rows = |height, opened| {
-            to_svg(&drawn(NAMED, (840.0, height), opened), Palette::Light).matches("class=\"key\"").count()
+        let rows = |height, panel| {
+            to_svg(&drawn(&format!("{NAMED}&panel={panel}"), (840.0, height)), Palette::Light)
+                .matches("class=\"key\"")
+                .count()
         };
-        assert_eq!([rows(Some(600.0), None), rows(Some(600.0), Some(2)), rows(None, None)], [3, 6, 18]);
+        assert_eq!([rows(Some(600.0), "auto"), rows(Some(600.0), "3"), rows(None, "auto")], [3, 6, 18]);
     }
 
     #[test]
     fn each_kind_of_mark_is_named_once_if_it_occurs() {
         let names = |rest| {
-            let svg = to_svg(&drawn(rest, (840.0, Some(600.0)), None), Palette::Light);
+            let svg = to_svg(&drawn(rest, (840.0, Some(600.0))), Palette::Light);
             ["was here", "new here", "owner"].map(|name| svg.matches(&format!(">{name}<")).count())
         };
         assert_eq!(
@@ -112,7 +109,11 @@ mod tests {
         ];
         for rest in [NAMED, "fourth-shard", "more-partitions"].into_iter().chain(extremes) {
             for room in [(840.0, Some(600.0)), (358.0, Some(400.0)), (680.0, Some(400.0)), (744.0, None)] {
-                assert_eq!(illegible(&drawn(rest, room, Some(1))), [""; 0], "{rest} in {room:?}");
+                assert_eq!(
+                    illegible(&drawn(&format!("{rest}&panel=2"), room)),
+                    [""; 0],
+                    "{rest} in {room:?}"
+                );
             }
         }
     }

@@ -23,7 +23,7 @@ pub(crate) use bar::node_count;
 pub use checks::what_works;
 pub use handles::target;
 pub use loads::loads;
-pub use panel::{Picks, followed_partition};
+pub use panel::followed_partition;
 pub use picture::{Rows, racks};
 pub use replicas::replicas;
 pub use terms::Terms;

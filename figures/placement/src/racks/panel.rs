@@ -15,15 +15,9 @@ use quorate_model::{
     fault_tolerance::Outage,
     partition_health::{self, Fates, Outcome},
     results::{Health, Racks, Run},
+    scenario::Picks,
     util::{Count, Share, Unit, distinct},
 };
-
-/// The nodes and partitions that the reader has taken out of a pile or a count of folded rows.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Picks {
-    pub units: Vec<Unit>,
-    pub partitions: Vec<u32>,
-}
 
 /// The partition of the followed key. `None` unless the reader chose a key or the ring is also shown.
 pub fn followed_partition(run: &Run, racks: &Racks) -> Option<usize> {
@@ -233,7 +227,13 @@ pub(super) fn panel<'a>(run: &'a Run, racks: &'a Racks, picks: &Picks) -> Panel<
             has_sizes: true,
         },
         need,
-        pinned: picks.partitions.iter().copied().chain(followed).collect(),
+        pinned: picks
+            .partitions
+            .iter()
+            .copied()
+            .filter(|at| (*at as usize) < racks.len())
+            .chain(followed)
+            .collect(),
         first_nodes: picks.units.iter().filter_map(picked_node).collect(),
         has_moves: before.is_some(),
         title: crate::text::setup_name(

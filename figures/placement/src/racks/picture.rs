@@ -1,7 +1,7 @@
 //! The rows of a run's clusters, with their buttons and outlines.
 
 use super::{
-    Picks, followed_partition,
+    followed_partition,
     panel::{self, panel},
     text, what_works,
 };
@@ -18,7 +18,7 @@ use quorate_kit::{
 };
 use quorate_model::{
     results::{Racks, Run},
-    scenario::Focus,
+    scenario::{Focus, Picks},
     util::{NodeId, PartitionId},
 };
 
@@ -52,7 +52,7 @@ fn outline([x, y, width, height]: Area) -> Element {
 
 /// A still picture of the racks, with a title and a description.
 pub fn racks(run: &Run, width: f64) -> Option<Element> {
-    let rows = Rows::new(run, width.into(), &Picks::default(), false, None)?;
+    let rows = Rows::new(run, width.into(), &run.scenario().sight().picks, false, None)?;
     let picture = Element::svg(rows.drawing.size, text::title(run.racks()?), text::description(run));
     let outlines = rows.outlines(run, None);
     Some(picture.child(rows.drawing.layer).child(outlines))
@@ -93,7 +93,7 @@ impl Rows {
             earlier: earlier.map(|it| &it.drawing),
         };
         let is_full = room.width < ROOMY || panels.len() > 1;
-        let button = if is_full && *picks != Picks::default() { FOLD_BUTTON } else { 0.0 };
+        let button = if is_live && is_full && *picks != Picks::default() { FOLD_BUTTON } else { 0.0 };
         let room = Room { height: room.height.map(|height| height - button), ..room };
         let mut drawing = copy_rows::draw(&panels, room, &options);
         drawing.size.1 += button;

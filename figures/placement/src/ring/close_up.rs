@@ -197,7 +197,7 @@ impl<'a> CloseUp<'a> {
             has_room.then(|| bold(text_from((x, y), key, SMALL, Paint::Ink)).with("text-anchor", "end"));
         Element::group()
             .child(text_from((left + INSET, top + 16.0), &title, SMALL, Paint::Soft).with("class", "excerpt"))
-            .children(name)
+            .children(name.map(|name| name.with_part(Part::Key)))
     }
 
     /// Says why tokens are skipped. Neighbours with the same reason share it, and one that has no room becomes "skip".

@@ -1,11 +1,11 @@
-//! The drags on the ring: tokens along it or off it, and a new node onto it.
+//! The drags on the ring: tokens along it or off it, and a new node onto it. A press on a key's tag follows that key.
 
 use super::{Geometry, Layout, spots::Mark};
 use crate::{
     grip::{Direction, Grip, Move, Point},
     marks,
     picture::{Element, Paint, Part},
-    target::Target,
+    target::{Field, Target},
     text::{self, short},
     unit_menu,
     view::Choice,
@@ -13,7 +13,7 @@ use crate::{
 use quorate_kit::shapes::{disc, outlined};
 use quorate_model::{
     results::Run,
-    scenario::{Edit, key, next_name},
+    scenario::{Edit, Spotlight, Text, key, next_name, setting},
     util::{self, NodeId, Unit},
 };
 
@@ -177,6 +177,23 @@ impl Grip for NewNodeGrip {
     }
 }
 
+fn follow(followed: &Text) -> Edit {
+    Edit::set(setting::PICK, Some(followed.clone()))
+}
+
+fn following(followed: &Text) -> Target {
+    Target::direct(Choice::new(format!("Follow {followed}"), [follow(followed)]))
+}
+
+/// The menu of the key that the picture is about.
+fn key_menu(followed: &Text) -> Target {
+    let back = Choice::new("Show all keys", [Edit::set(setting::SPOTLIGHT, Spotlight::Ring)]);
+    Target {
+        fields: vec![Field::text("Follow another key", followed.to_string(), |typed| follow(&typed))],
+        ..Target::new(short(followed.as_str()), String::new(), vec![back])
+    }
+}
+
 /// The menu and the drag of a part of the ring. `point` is where it was pressed.
 pub fn target(run: &Run, geometry: &Geometry, part: Part, point: Option<Point>) -> Option<Target> {
     let (now, geometry) = (run.scenario().now(), *geometry);
@@ -213,6 +230,9 @@ pub fn target(run: &Run, geometry: &Geometry, part: Part, point: Option<Point>) 
             Some(target)
         }
         Part::Unit(unit) => unit_menu::menu(run, unit),
+        Part::Key if super::is_about_key(run) => Some(key_menu(run.scenario().pick())),
+        Part::Key => Some(following(run.scenario().pick())),
+        Part::NamedKey(at) => run.scenario().view().named_keys.get(at as usize).map(following),
         _ => None,
     }
 }

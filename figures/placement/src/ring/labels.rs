@@ -116,9 +116,9 @@ pub(super) fn keys(run: &Run, layout: &Layout, space: &mut Space) -> [Element; 2
     let (size, height) = if is_main && layout.is_wide { (17.0, 32.0) } else { (SMALL, 22.0) };
     let (mut lines, mut layer) = (Path::default(), Element::group());
     for spot in &layout.spots {
-        let key = match spot.mark {
-            Mark::Followed => run.scenario().pick().as_str(),
-            Mark::Named(at) => run.scenario().view().named_keys[at].as_str(),
+        let (key, part) = match spot.mark {
+            Mark::Followed => (run.scenario().pick().as_str(), Part::Key),
+            Mark::Named(at) => (run.scenario().view().named_keys[at].as_str(), Part::NamedKey(at as u32)),
             Mark::Token(..) | Mark::Down(_) => continue,
         };
         let is_aside = spot.mark == Mark::Followed && !is_main;
@@ -135,7 +135,7 @@ pub(super) fn keys(run: &Run, layout: &Layout, space: &mut Space) -> [Element; 2
             .into_iter()
             .find_map(|(radius, reach)| Some((radius, space.place(spot.turn, radius, plate, reach)?)));
         let centre = geometry.at(spot.turn, geometry.middle());
-        let mut mark = Element::group().with_part(Part::Key).child(key_dot(centre, spot.radius - 1.0));
+        let mut mark = Element::group().with_part(part).child(key_dot(centre, spot.radius - 1.0));
         if let Some((radius, area)) = found {
             let bend = geometry.at(spot.turn, radius);
             let end = nearest(area, bend);

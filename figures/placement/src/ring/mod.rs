@@ -58,7 +58,7 @@ pub use geometry::{Geometry, Size};
 pub use handles::target;
 pub use layout::{KeyRole, Layout, Options, has_discs};
 pub use marks::{copy_badge, key_dot};
-pub use subject::{TypedKey, has_own_key, is_about_key, key_role};
+pub use subject::{has_own_key, is_about_key, is_key_the_news, key_role};
 pub use view::{ENTRY, IN_WIDGETS, VIEW};
 
 use super::picture::Element;
@@ -72,5 +72,6 @@ pub fn ring(run: &Run, keys: Option<&KeyCloud>, key: KeyRole, size: Size) -> Ele
     if let Some(pair) = Pair::of(run) {
         return pair.picture(run, size);
     }
-    Layout::new(run, Options { key, ..Options::default() }, size).picture(run, keys)
+    let chosen = run.scenario().sight().spotlight.node();
+    Layout::new(run, Options { key, chosen, ..Options::default() }, size).picture(run, keys)
 }

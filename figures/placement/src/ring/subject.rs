@@ -2,19 +2,35 @@
 
 use super::{Change, KeyRole, caption::is_placed_otherwise};
 use crate::view::Results;
-use quorate_model::{results::Run, scenario::Focus};
+use quorate_model::{
+    results::Run,
+    scenario::{Focus, Scenario, Spotlight, setting},
+};
 
-/// Among a view's results, this says that the reader's last edit was to type the followed key.
-#[derive(PartialEq, Eq)]
-pub struct TypedKey;
+/// True if the picture of one ring can show where the followed key is stored.
+fn can_show_key(run: &Run) -> bool {
+    !run.followed().walk.is_empty() && run.scenario().other().is_none()
+}
 
-/// True if the scenario follows another key than its example, and the picture of one ring can show where that is stored.
-pub fn has_own_key(run: &Run) -> bool {
-    let scenario = run.scenario();
-    !run.followed().walk.is_empty()
-        && scenario.other().is_none()
+/// True if the scenario follows a key that its example doesn't, and names no others.
+fn follows_own_key(scenario: &Scenario) -> bool {
+    let chosen = scenario.get(setting::PICK);
+    chosen.is_some()
+        && chosen != scenario.example().get(setting::PICK)
         && scenario.view().named_keys.is_empty()
-        && scenario.pick() != scenario.example().pick()
+}
+
+/// True if the reader has chosen the followed key, and the ring can show it.
+pub fn has_own_key(run: &Run) -> bool {
+    can_show_key(run) && follows_own_key(run.scenario())
+}
+
+/// True if the followed key needs no spotlight to be the subject. A node that joins or leaves is the bigger news.
+pub fn is_key_the_news(scenario: &Scenario) -> bool {
+    let (now, before) = (scenario.now(), scenario.before());
+    let has_same_nodes =
+        now.nodes().len() == before.nodes().len() && now.nodes().iter().all(|node| before.has(node.id));
+    has_same_nodes && follows_own_key(scenario)
 }
 
 /// True if the example is about availability, and the key's copies are all in different racks.
@@ -29,17 +45,17 @@ fn is_about_racks(run: &Run) -> bool {
         && Change::of(run) == Change::None
 }
 
-/// True if the scenario itself is about the followed key. A node that joins or leaves is the bigger news.
+/// True if the headline and the picture are about the followed key.
 pub fn is_about_key(run: &Run) -> bool {
-    let (now, before) = (run.scenario().now(), run.scenario().before());
-    let has_same_nodes =
-        now.nodes().len() == before.nodes().len() && now.nodes().iter().all(|node| before.has(node.id));
-    has_same_nodes && has_own_key(run) || is_about_racks(run)
+    match run.scenario().sight().spotlight {
+        Spotlight::Auto => can_show_key(run) && is_key_the_news(run.scenario()) || is_about_racks(run),
+        Spotlight::Key => can_show_key(run),
+        Spotlight::Ring | Spotlight::Node(_) => false,
+    }
 }
 
 pub fn key_role(results: &Results) -> KeyRole {
-    let is_typed = results.get::<TypedKey>().is_some() && has_own_key(&results.run);
-    if is_typed || is_about_key(&results.run) { KeyRole::Subject } else { KeyRole::Aside }
+    if is_about_key(&results.run) { KeyRole::Subject } else { KeyRole::Aside }
 }
 
 pub(super) fn headline(run: &Run) -> String {
@@ -92,9 +108,14 @@ mod tests {
     }
 
     #[test]
-    fn a_join_is_the_headline_until_the_reader_types_a_key() {
-        let results = results("v=2&s=quarter&rf=1&pick=user-3A2");
-        assert!(title(&results).starts_with("D joined"));
-        assert_eq!(title(&results.with(Some(Shared::new(TypedKey)))), "user:2 is stored on A.");
+    fn the_default_key_is_the_headline_once_it_is_chosen() {
+        assert!(title(&results("v=2&s=ring&nodes0=4&pick=user-3A42")).starts_with("user:42 is stored on"));
+    }
+
+    #[test]
+    fn a_join_is_the_headline_unless_the_key_has_the_spotlight() {
+        const JOINED: &str = "v=2&s=quarter&rf=1&pick=user-3A2";
+        assert!(title(&results(JOINED)).starts_with("D joined"));
+        assert_eq!(title(&results(&format!("{JOINED}&spotlight=key"))), "user:2 is stored on A.");
     }
 }

@@ -10,4 +10,4 @@ mod view;
 pub use blocks::blocks;
 pub use question::{StalenessQuestion, TrialResults};
 pub use staleness::{curve, instants, staleness, stops};
-pub use view::{ENTRY, VIEW};
+pub use view::{ENTRY, VIEW, shown_delay_ns};

@@ -63,8 +63,17 @@ pub static VIEW: View = View {
         results.get::<TrialResults>().map_or_else(Vec::new, |trials| vec![table(results, trials)])
     },
     width: 744.0,
-    picture: |results, width| Some(blocks(results.get::<TrialResults>()?, 0, width)),
+    picture: |results, width| {
+        let trials = results.get::<TrialResults>()?;
+        Some(blocks(trials, shown_delay_ns(results.run.scenario(), trials), width))
+    },
 };
+
+/// The delay of the read that the picture frames. It stays on the slider.
+pub fn shown_delay_ns(scenario: &Scenario, trials: &TrialResults) -> u64 {
+    let (step_ns, count) = super::stops(&trials.findings, QUANTILE);
+    scenario.sight().read_delay_ns.min(step_ns * count)
+}
 
 /// The headline. `None` until the trials have run.
 fn answer(results: &Results) -> Option<Headline> {

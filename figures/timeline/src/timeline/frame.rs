@@ -3,7 +3,7 @@
 use super::{
     AllPresenters, Presenter, Presenters, editor,
     player::Playback,
-    sequence_view::{stories, with_alternative},
+    sequence_view::{alternative_headline, stories, with_alternative},
 };
 use crate::{
     Shared,
@@ -83,7 +83,8 @@ pub fn add_results(results: Results, presenter: fn(Pane) -> Option<&'static Pres
 pub(super) fn headline(results: &Results) -> Headline {
     match results.get::<CannotRun>() {
         Some(CannotRun(why)) => Headline::new("Nothing to show here".into(), cannot(why)),
-        None => stories(results).map_or_default(Stories::headline),
+        None => alternative_headline(results)
+            .unwrap_or_else(|| stories(results).map_or_default(Stories::headline)),
     }
 }
 

@@ -28,7 +28,7 @@ pub use lane::{Lane, Options, View};
 pub use latency::{distribution, latency};
 pub use presenter::{AllPresenters, PRESENTER, Presenter, Presenters, Rival, Shown};
 pub use protocol::{Knob, NO_OVERLAY, Note, Overlay, Protocol, Symbol, Timer, Tone};
-pub use sequence_view::{SequenceView, Telling, WithoutAside, lanes, stories};
+pub use sequence_view::{SequenceView, Telling, WithoutAside, lanes, pins, shows_alternative, stories};
 pub use state::{Role, State};
 pub use timing::{Axis, DiagramLayout, sequence};
 pub use view::{ENTRY, IN_WIDGETS, SEQUENCE, VIEW};

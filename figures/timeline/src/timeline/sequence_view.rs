@@ -4,8 +4,8 @@ use crate::{
     board::Board,
     picture::{Element, px},
     player::scrub_step_ns,
-    story::{Pins, Point, Scene, Setup, Stories, Story, Weight},
-    view::{Entry, Results, View},
+    story::{self, Pins, Point, Scene, Setup, Stories, Story, Weight},
+    view::{Entry, Explanation, Headline, Results, View},
 };
 use quorate_model::{
     scenario::{Alternative, Scenario},
@@ -24,17 +24,22 @@ pub struct SequenceView {
 }
 
 /// The title of the second run of a "What if". It names what differs, unless its own title does.
-fn alternative_title(scenario: &Scenario, (trace, first): (&Trace, &str), own: &str) -> String {
+fn alternative_title<'a>(
+    scenario: &Scenario,
+    trace: &Trace,
+    mut other_titles: impl Iterator<Item = &'a str>,
+    own: &str,
+) -> String {
     let title = scenario.alternative().and_then(|alternative| match alternative {
         Alternative::Without(at) => {
             let line = scenario.experiment().script_lines().get(*at)?;
             Some(format!("Not: {}", super::script::wordings(trace, &line.verb)[0]))
         }
-        Alternative::With(key, value) => {
+        Alternative::With { key, value, .. } => {
             scenario.vocabulary().setting(key).map(|(setting, _)| text::setting_title(setting, value))
         }
     });
-    title.filter(|_| own == first).unwrap_or_else(|| own.into())
+    title.filter(|_| other_titles.any(|other| other == own)).unwrap_or_else(|| own.into())
 }
 
 /// The story of one setup. If there is exactly one other, its story comes too, with its title.
@@ -44,37 +49,82 @@ pub struct Telling {
     pub story: Story,
     pub other: Option<(String, Story)>,
     pub setups: usize,
+    /// True if the reader has asked for the rows that a story would leave out.
+    has_all_rows: bool,
 }
 
 impl Telling {
-    /// Without a `lane`, it is the setup that the headline is about. `None` unless the results have a replicated run.
+    /// Without a `lane`, it is the setup that is shown. `None` unless the results have a replicated run.
     pub fn new(results: &Results, lane: Option<usize>) -> Option<Self> {
-        let (all, main) = (all_setups(results), stories(results)?.main);
-        let lane = lane.filter(|lane| *lane < all.len()).unwrap_or(main);
-        let story = |at: usize| {
-            if at == main { all[at].story.clone() } else { all[at].story.next_to(&all[main].story) }
+        let (all, own, scenario) = (all_setups(results), stories(results)?, results.run.scenario());
+        let lane = lane.filter(|lane| *lane < all.len()).or_else(|| shown_lane(results))?;
+        let original = &all.get(scenario.setup_of_alternative())?.story;
+        let is_alternative = |at: usize| at == own.setups.len();
+        let story = |at: usize| match at {
+            _ if at == own.main => all[at].story.clone(),
+            _ if is_alternative(at) => all[at].story.next_to(original),
+            _ => all[at].story.next_to(own.main()),
         };
-        let title = |at: usize| match (at, results.get::<Other>()) {
-            (1, Some(_)) => alternative_title(
-                results.run.scenario(),
-                (all[0].story.trace(), &all[0].title),
-                &all[1].title,
-            ),
-            _ => all[at].title.clone(),
+        let title = |at: usize| {
+            if is_alternative(at) {
+                let titles = own.setups.iter().map(|setup| setup.title.as_str());
+                alternative_title(scenario, original.trace(), titles, &all[at].title)
+            } else {
+                all[at].title.clone()
+            }
         };
-        let other = (all.len() == 2).then(|| (title(1 - lane), story(1 - lane)));
-        Some(Telling { lane, title: title(lane), story: story(lane), other, setups: all.len() })
+        Some(Telling {
+            lane,
+            title: title(lane),
+            story: story(lane),
+            other: (all.len() == 2).then(|| (title(1 - lane), story(1 - lane))),
+            setups: all.len(),
+            has_all_rows: scenario.sight().has_all_rows,
+        })
     }
 
     pub fn scene<'a>(&'a self, pins: &'a Pins) -> Scene<'a> {
         let other = self.other.as_ref().map(|(title, story)| (title.as_str(), story));
-        Scene { lane: self.lane as u8, other, ..Scene::still(&self.story, pins) }
+        Scene {
+            lane: self.lane as u8,
+            other,
+            shows_all: self.has_all_rows,
+            ..Scene::still(&self.story, pins)
+        }
     }
 }
 
 fn all_setups(results: &Results) -> Vec<&Setup> {
     let other = results.get::<Other>().and_then(|Other(other)| stories(other)).map(|it| &it.setups[0]);
     stories(results).into_iter().flat_map(|it| &it.setups).chain(other).collect()
+}
+
+/// The setup that the reader has chosen, or else the one that the headline is about.
+fn shown_lane(results: &Results) -> Option<usize> {
+    let chosen = results.run.scenario().sight().setup.filter(|lane| *lane < all_setups(results).len());
+    Some(chosen.unwrap_or(stories(results)?.main))
+}
+
+/// True if the reader has turned to the second run of a "What if".
+pub fn shows_alternative(results: &Results) -> bool {
+    stories(results).is_some_and(|own| shown_lane(results) == Some(own.setups.len()))
+}
+
+/// The answer to a "What if". `None` unless its run is shown.
+pub(super) fn alternative_headline(results: &Results) -> Option<Headline> {
+    if !shows_alternative(results) {
+        return None;
+    }
+    let Telling { lane, title, story, .. } = Telling::new(results, None)?;
+    let headline = Stories::alone(story, all_setups(results)[lane].narrator).headline();
+    Some(Headline { title: format!("“{title}”: {}", headline.title).into(), ..headline })
+}
+
+/// The rows that the story of the shown setup must have: its causes, and the events that the reader has pinned.
+pub fn pins(results: &Results, explanation: Option<&Explanation>) -> Pins {
+    let causes =
+        explanation.zip(shown_lane(results)).map_or_default(|(known, lane)| story::pins(known, lane));
+    Pins { lines: results.run.scenario().sight().pinned_lines.clone(), ..causes }
 }
 
 /// In results, it keeps a view's second picture out of its still one.
@@ -137,15 +187,23 @@ impl SequenceView {
     pub fn all_lanes(results: &Results) -> Vec<Lane<'_>> {
         let other = results.get::<Other>().and_then(|Other(other)| lanes(other).into_iter().next());
         let (mut lanes, scenario) = (lanes(results), results.run.scenario());
-        if let (Some(alternative), Some(other), [first, ..]) = (scenario.alternative(), other, &mut lanes[..])
+        if let (Some(alternative), Some(other)) = (scenario.alternative(), other)
+            && let Some(original) = lanes.get(scenario.setup_of_alternative())
         {
-            let title = alternative_title(scenario, (first.trace, &first.title), &other.title);
+            let titles = lanes.iter().map(|lane| lane.title.as_str());
+            let title = alternative_title(scenario, original.trace, titles, &other.title);
             let script = if matches!(alternative, Alternative::Without(_)) {
-                first.script.clone()
+                original.script.clone()
             } else {
                 other.script.clone()
             };
-            lanes.push(Lane { title, script, alternative: Some(alternative), ..other });
+            // Among several setups, only this says which one it changes.
+            let subtitle = if lanes.len() > 1 {
+                format!("What if, for “{}”", original.title)
+            } else {
+                other.subtitle.clone()
+            };
+            lanes.push(Lane { title, subtitle, script, alternative: Some(alternative), ..other });
         }
         if let Some(main) = stories(results).map(Stories::main) {
             let is_about_all = matches!(main.fact.point, Point::Fine(_) | Point::Lagging { .. });
@@ -224,13 +282,37 @@ impl SequenceView {
             .collect()
     }
 
-    /// The window and the options for a still of the whole run, as of the results' instant.
+    /// The window and the options for a still, as of the results' instant.
     pub fn still(results: &Results, lanes: usize, height: Option<f64>) -> (Window, Options) {
         let until_ns = results.run.scenario().experiment().until_ns();
         let about_ns = frame::headline(&Results { at_ns: until_ns, ..results.clone() }).about_ns;
-        let options =
-            Options { now_ns: Some(results.at_ns), about_ns, has_titles: lanes > 1, ..Options::default() };
-        (Window { from_ns: 0, to_ns: Self::end_ns(results), height }, options)
+        let options = Options {
+            now_ns: Some(results.at_ns),
+            about_ns,
+            has_titles: lanes > 1,
+            ..Self::options(results)
+        };
+        let (from_ns, to_ns) = Self::zoom_ns(results).unwrap_or_else(|| (0, Self::end_ns(results)));
+        (Window { from_ns, to_ns, height }, options)
+    }
+
+    /// The options that the reader has chosen for the timing diagram.
+    pub fn options(results: &Results) -> Options {
+        let sight = results.run.scenario().sight();
+        Options {
+            is_flat: sight.has_even_steps,
+            has_upkeep: sight.has_all_messages,
+            is_unfolded: sight.has_all_nodes,
+            ..Options::default()
+        }
+    }
+
+    /// The stretch of time that the reader has opened, as far as the run lasts. `None` is the whole run.
+    pub fn zoom_ns(results: &Results) -> Option<(u64, u64)> {
+        let scenario = results.run.scenario();
+        let until_ns = scenario.experiment().until_ns();
+        let (from_ns, to_ns) = scenario.sight().zoom_ns?;
+        (from_ns < until_ns).then_some((from_ns, to_ns.min(until_ns)))
     }
 
     /// The diagram without controls, and optionally the second picture below it.

@@ -9,7 +9,7 @@ use quorate_figures::{
     Shared,
     embedding::Embedding,
     illustration::{Form, Illustration, Options},
-    story, timeline,
+    timeline,
     view::{Results, View},
 };
 use quorate_model::results::Run;
@@ -36,10 +36,8 @@ pub(super) fn use_options(results: &Results, host: Host, link: String) -> Option
     // Setups stay side by side, and a story keeps its sentences, even if the text is narrower.
     let width =
         if usual.width > Options::WIDTH { usual.width.max(host.width.into()) } else { host.width.into() };
-    let lane = use_context::<Shared<Shown>>().and_then(|shown| shown.setup.get());
-    let main = lane.or_else(|| timeline::stories(results).map(|stories| stories.main));
-    let pins = known.zip(main).map_or_default(|(known, main)| story::pins(&known, main));
-    Options { width, theme: host.theme, link, lane, pins, ..usual }
+    let pins = timeline::pins(results, known.as_deref());
+    Options { width, theme: host.theme, link, pins, ..usual }
 }
 
 /// The picture for a phone and for a column of text.

@@ -10,10 +10,6 @@ use quorate_figures::{
     illustration::{Form, Illustration, Options},
     view::{Results, View},
 };
-use quorate_model::{
-    scenario::{DiagramKind, Edit, Scenario, key},
-    util::Named,
-};
 use yew::{platform::spawn_local, prelude::*};
 
 #[derive(Clone, Properties, PartialEq)]
@@ -51,24 +47,18 @@ pub(super) fn File(props: &FileProps) -> Html {
 
 /// Returns true if the file was saved.
 async fn download(FileProps { view, results, options }: &FileProps, is_live: bool) -> bool {
-    let (scenario, options) = with_steps(view, results.run.scenario(), options);
-    let narrower = Embedding::DRAWN_WIDTHS.into_iter().filter(|width| *width < options.width);
-    let draw = |width| Illustration::new(view, results, &Options { width, ..options.clone() });
-    let pictures: Vec<Illustration> = narrower.chain([options.width]).filter_map(draw).collect();
+    let scenario = super::for_posts(results.run.scenario(), options.theme);
+    let in_form = |form: Form| {
+        let widest = options.width.max(Options::in_form(&scenario, form).width);
+        let narrower = Embedding::DRAWN_WIDTHS.into_iter().filter(move |width| *width < widest);
+        let draw = move |width| Illustration::new(view, results, &Options { width, form, ..options.clone() });
+        narrower.chain([widest]).filter_map(draw)
+    };
+    // The file opens on the picture of the screen. Only a story has steps, so it comes along.
+    let needs_story = has_story(view.pane) && options.form != Form::Story;
+    let forms = needs_story.then_some(Form::Story).into_iter().chain([options.form]);
+    let pictures: Vec<Illustration> = forms.flat_map(in_form).collect();
     let Some(name) = pictures.last().map(|picture| picture.file_name(&scenario)) else { return false };
     let drawings: Vec<String> = pictures.iter().map(Illustration::svg).collect();
     browser::make_file(&name, &scenario, &drawings, is_live).await
-}
-
-/// A run that names no picture gets its story, since that has steps. The scenario opens with the same picture and theme.
-fn with_steps(view: &View, scenario: &Scenario, options: &Options) -> (Scenario, Options) {
-    let gets_story = has_story(view.pane)
-        && matches!(options.form, Form::Stage(_) | Form::Scale)
-        && scenario.setting(key::PICTURE) == DiagramKind::Auto.id();
-    let story = gets_story.then(|| Edit::written(key::PICTURE, "story"));
-    let edits = [Edit::written(key::THEME, options.theme.id())].into_iter().chain(story);
-    let edited = edits.fold(scenario.clone(), |before, edit| before.with_edit(&edit).unwrap_or(before));
-    let form = if gets_story { Form::Story } else { options.form };
-    let width = options.width.max(Options::in_form(scenario, form).width);
-    (edited, Options { width, form, ..options.clone() })
 }

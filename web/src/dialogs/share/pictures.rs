@@ -25,8 +25,8 @@ pub(super) struct PicturesProps {
 #[component]
 pub(super) fn Pictures(PicturesProps { view, results, options, link, is_local }: &PicturesProps) -> Html {
     let (is_moving, status) = (use_state_eq(|| false), use_state_eq(|| ""));
-    let diagram = use_memo((results.clone(), options.pins.clone(), options.lane), |(results, pins, lane)| {
-        mermaid(view, results, pins, *lane)
+    let diagram = use_memo((results.clone(), options.pins.clone()), |(results, pins)| {
+        mermaid(view, results, pins, None)
     });
     let options = Options { is_moving: *is_moving, ..options.clone() };
     let drawn = use_memo((results.clone(), options), |(results, options)| {

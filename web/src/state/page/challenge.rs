@@ -1,6 +1,6 @@
 //! In a challenge, its referee decides about each edit, and about what the picture offers.
 
-use super::{State, edited};
+use super::{State, edited, sight};
 use quorate_figures::{challenge::Budget, picture::Part, target::Target};
 use quorate_model::scenario::{Edit, Scenario};
 
@@ -27,7 +27,7 @@ impl State {
     }
 
     pub(super) fn ruled(&self, start: &Scenario, edits: &[Edit]) -> Result<Scenario, String> {
-        let next = edited(start, edits)?;
+        let next = sight::after_edits(start, edits, edited(start, edits)?);
         if !start.is_challenge() || !next.is_challenge() {
             return Ok(next);
         }

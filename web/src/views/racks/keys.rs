@@ -2,7 +2,6 @@
 
 use super::layer;
 use crate::{
-    components::use_choice,
     controls::nodes,
     views::{
         ViewProps,
@@ -33,8 +32,9 @@ pub(super) struct KeysProps {
 
 #[component]
 pub(super) fn KeysFigure(KeysProps { keys, view: props }: &KeysProps) -> Html {
-    let ((stage, room), (opened, on_open)) = (use_stage(props, false), use_choice::<Option<usize>>());
-    let picture = keys.live(props.state.run(), room, opened, props.has_controls());
+    let (stage, room) = use_stage(props, false);
+    let on_open = props.look(|sight, card| sight.panel = Some(card));
+    let picture = keys.live(props.state.run(), room, props.has_controls());
     let (height, results) = (picture.size().1, Results::with(props.results.clone(), Some(keys.clone())));
     let picture = picture
         .with("class", "picture keys unscaled")
@@ -47,7 +47,7 @@ pub(super) fn KeysFigure(KeysProps { keys, view: props }: &KeysProps) -> Html {
         },
         on_press: Callback::from(move |part| {
             let Part::Fold(at) = part else { return false };
-            on_open.emit(Some(at as usize));
+            on_open.emit(at as usize);
             true
         }),
         ..Handlers::default()

@@ -17,12 +17,13 @@ use crate::{
 use quorate_figures::{
     Shared,
     picture::{FONT, Part, px, view_box},
-    racks::{self, Picks, Rows, VIEW, text},
+    racks::{self, Rows, VIEW, text},
     target::Target,
     unit_menu,
 };
 use quorate_model::{
     results::{Racks, Run},
+    scenario::Picks,
     util::{NodeId, PartitionId, Unit},
 };
 use std::rc::Rc;
@@ -42,8 +43,9 @@ pub(super) fn RowsFigure(props: &ViewProps) -> Html {
         [Part::node(NodeId(1)), Part::Copy(PartitionId(1), NodeId(1))].into_iter().any(|it| state.allows(it));
     let (run, (stage, room), has_controls) =
         (state.run(), use_stage(props, false), props.has_controls() && has_moves);
-    let (picks, (is_pointing, on_pointing), (is_carrying, on_carry)) =
-        (use_state_eq(Picks::default), use_choice::<bool>(), use_choice::<bool>());
+    let picks = &props.sight().picks;
+    let (is_pointing, on_pointing) = use_choice::<bool>();
+    let (is_carrying, on_carry) = use_choice::<bool>();
     // The rows hold still during a drag, and the columns until the pointer leaves.
     let (settled, last) = (use_mut_ref(|| run.clone()), use_mut_ref(|| None::<(Picks, Rc<Option<Rows>>)>));
     if !state.is_dragging() {
@@ -51,7 +53,7 @@ pub(super) fn RowsFigure(props: &ViewProps) -> Html {
     }
     let settled = settled.borrow().clone();
     let rows = use_memo(
-        (settled.clone(), room, (*picks).clone(), has_controls, is_pointing),
+        (settled.clone(), room, picks.clone(), has_controls, is_pointing),
         |(run, room, picks, ..)| {
             let earlier = last.take().filter(|(old, _)| is_pointing && old == picks);
             Rows::new(
@@ -63,7 +65,7 @@ pub(super) fn RowsFigure(props: &ViewProps) -> Html {
             )
         },
     );
-    last.replace(Some(((*picks).clone(), Rc::clone(&rows))));
+    last.replace(Some((picks.clone(), Rc::clone(&rows))));
     let has_hint = has_controls && props.widget.is_none() && state.allows(Part::node(NodeId(1)));
     let layers = use_memo(Shared(Rc::clone(&rows)), |rows| {
         rows.as_ref().map(|rows| {
@@ -92,13 +94,13 @@ pub(super) fn RowsFigure(props: &ViewProps) -> Html {
             if let Some(buttons) = buttons { <Layer layer={buttons.clone()} /> }
         </svg>
     };
-    let forget = picks.setter();
+    let on_fold = props.look(|sight, _| sight.picks = Picks::default());
     let figure = html! {
         <>
         { for (*table).clone() }
         <div class="stage" ref={stage}>
             { unscaled(picture, size.1, room) }
-            if *picks != Picks::default() { { button("fold-again", "", "Fold again".into(), false, Callback::from(move |_| forget.set(Picks::default()))) } }
+            if has_controls && *picks != Picks::default() { { button("fold-again", "", "Fold again".into(), false, on_fold) } }
             <p class="visually-hidden" role="status">{ if is_carrying { "Picked up. Move it with the arrow keys, and put it down with Space." } else { "" } }</p>
         </div>
         </>
@@ -127,7 +129,7 @@ pub(super) fn RowsFigure(props: &ViewProps) -> Html {
         Handlers {
             target,
             on_key: on_key(run, dispatch, is_carrying, on_carry),
-            on_press: on_press(picks),
+            on_press: on_press(props),
             ..handlers
         }
     } else {
@@ -152,15 +154,15 @@ fn as_table(racks: &Racks) -> Html {
 }
 
 /// Takes a unit out of its pile, or gives a folded partition a row.
-fn on_press(picks: UseStateHandle<Picks>) -> Callback<Part, bool> {
+fn on_press(props: &ViewProps) -> Callback<Part, bool> {
+    let on_partition = props.look(|sight, index| sight.picks.add_partition(index));
+    let on_unit = props.look(|sight, unit| sight.picks.add_unit(unit));
     Callback::from(move |part| {
-        let mut next = (*picks).clone();
         match part {
-            Part::Partition(id) => next.partitions.push(id.0 - 1),
-            Part::Look(unit) => next.units.push(unit),
+            Part::Partition(id) => on_partition.emit(id.0 - 1),
+            Part::Look(unit) => on_unit.emit(unit),
             _ => return false,
         }
-        picks.set(next);
         true
     })
 }

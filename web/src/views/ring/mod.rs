@@ -3,7 +3,6 @@
 mod companions;
 mod figure;
 mod hashed_keys;
-mod typed_key;
 
 pub(super) use companions::{Companions, in_drawer};
 
@@ -25,11 +24,9 @@ use quorate_figures::{
     view::Results,
 };
 use quorate_model::{
-    results::Run,
-    scenario::Pane,
-    util::{NodeId, Unit},
+    scenario::{Pane, Spotlight},
+    util::Unit,
 };
-use typed_key::use_typed_key;
 use yew::prelude::*;
 
 /// The height of the ring in a widget that may be as high as it likes.
@@ -47,17 +44,14 @@ pub(crate) fn RingView(props: &ViewProps) -> Html {
         highlighted => highlighted,
     };
     let results =
-        Results { keys: keys.clone(), user_keys: state.user_keys().cloned(), ..props.results.clone() }
-            .with(use_typed_key(run));
+        Results { keys: keys.clone(), user_keys: state.user_keys().cloned(), ..props.results.clone() };
     let hides_key = props.widget.as_ref().is_some_and(|widget| !widget.has_key) && !ring::has_own_key(run);
     let key_role = match ring::key_role(&results) {
         KeyRole::Aside if hides_key => KeyRole::Hidden,
         role => role,
     };
     let is_editable = props.has_controls() && !props.is_presenting();
-    // A choice lasts until the cluster changes, because the picture is then about that change.
-    let choice = use_state(|| None::<(NodeId, Shared<Run>)>);
-    let chosen = choice.as_ref().filter(|(_, then)| then.has_same_rings(run)).map(|(id, _)| *id);
+    let chosen = run.scenario().sight().spotlight.node();
     let drawn = use_memo(
         (run.clone(), keys.clone(), room, key_role, chosen, is_editable, state.is_waiting()),
         |_| {
@@ -82,11 +76,12 @@ pub(crate) fn RingView(props: &ViewProps) -> Html {
     let handlers =
         if is_editable { handlers } else { Handlers { on_point: handlers.on_point, ..Handlers::default() } };
     let on_press = {
-        let (run, set_choice, shown) = (run.clone(), choice.setter(), drawn.layout.chosen_bar());
+        let (on_node, shown) =
+            (props.look(|sight, id| sight.spotlight = Spotlight::Node(id)), drawn.layout.chosen_bar());
         // The first press on a bar shows its node's slices, and the next opens the node's menu.
         Callback::from(move |part| match part {
             Part::Unit(Unit::Node(id)) if shown.is_some_and(|shown| shown != id) => {
-                set_choice.set(Some((id, run.clone())));
+                on_node.emit(id);
                 true
             }
             _ => false,

@@ -3,7 +3,7 @@
 use crate::{
     browser::Slice,
     components::Layer,
-    views::{causes::use_known, player::Pace, section::unscaled},
+    views::{ViewProps, causes::use_known, player::Pace, section::unscaled},
 };
 use quorate_figures::{
     Shared,
@@ -24,20 +24,6 @@ use yew::{platform::spawn_local, prelude::*};
 
 /// Finds what a part offers.
 pub(super) type Targets = Callback<(Part, Option<Point>), Option<Target>>;
-
-/// How the reader wants to see the run.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(in crate::views) struct Sight {
-    /// The setup whose story is shown.
-    pub(super) lane: Option<usize>,
-    /// The stretch of time that is opened, in nanoseconds. `None` is the whole run.
-    pub(super) window: Option<(u64, u64)>,
-    pub(super) is_flat: bool,
-    /// Gives the nodes of a pile their own rows.
-    pub(super) is_unfolded: bool,
-    /// Shows the rows that a story would leave out.
-    pub(super) has_all_rows: bool,
-}
 
 /// A run with its layout.
 #[derive(Clone)]
@@ -65,7 +51,6 @@ pub(super) struct Wishes {
     pub(super) about_ns: Option<u64>,
     pub(super) is_editable: bool,
     pub(super) is_page: bool,
-    pub(super) has_all_messages: bool,
     pub(super) budget: Option<Budget>,
 }
 
@@ -73,39 +58,32 @@ pub(super) struct Wishes {
 #[hook]
 pub(super) fn use_scene(
     results: &Results,
-    shown: Option<(Room, Sight)>,
+    shown: Option<Room>,
     wishes: Wishes,
     is_held: bool,
 ) -> Option<Scene> {
     let is_growing = |room: &Room| wishes.is_page && room.width < PHONE.0;
-    let shown = shown
-        .map(|(room, sight)| (Room { height: room.height.filter(|_| !is_growing(&room)), ..room }, sight));
+    let shown = shown.map(|room| Room { height: room.height.filter(|_| !is_growing(&room)), ..room });
     let last = use_mut_ref(|| None::<Shared<DiagramLayout>>);
     let layout =
         use_memo((results.clone(), shown, wishes.clone(), is_held), |(results, shown, wishes, _)| {
-            let (room, sight) = shown.as_ref()?;
-            let (lanes, until_ns) = (SequenceView::all_lanes(results), results.at_ns);
+            let room = shown.as_ref()?;
+            let lanes = SequenceView::all_lanes(results);
             let held: Option<Held> = last.borrow().as_ref().filter(|_| is_held).map(|layout| layout.held());
             let allowed_ns = wishes.budget.as_ref().map_or(0, |budget| budget.to_ns);
             let end_ns = || {
                 held.as_ref()
                     .map_or_else(|| SequenceView::end_ns(results).max(allowed_ns), |held| held.axis.to_ns)
             };
-            let (from_ns, to_ns) = sight
-                .window
-                .filter(|(from_ns, _)| *from_ns < until_ns)
-                .map_or_else(|| (0, end_ns()), |(from_ns, to_ns)| (from_ns, to_ns.min(until_ns)));
+            let (from_ns, to_ns) = SequenceView::zoom_ns(results).unwrap_or_else(|| (0, end_ns()));
             let options = Options {
                 about_ns: wishes.about_ns,
-                is_flat: sight.is_flat,
-                has_upkeep: wishes.has_all_messages,
-                is_unfolded: sight.is_unfolded,
                 has_titles: lanes.len() > 1,
                 is_editable: wishes.is_editable,
                 budget: wishes.budget.clone(),
                 has_slider: wishes.is_page,
                 held,
-                ..Options::default()
+                ..SequenceView::options(results)
             };
             let height = if is_growing(room) { Some(PHONE.1) } else { room.height };
             Some(Shared::new(DiagramLayout::new(
@@ -117,7 +95,7 @@ pub(super) fn use_scene(
         });
     let layout = (*layout).clone()?;
     last.replace(Some(layout.clone()));
-    Some(Scene { results: results.clone(), room: shown?.0, layout })
+    Some(Scene { results: results.clone(), room: shown?, layout })
 }
 
 impl Scene {
@@ -145,18 +123,19 @@ impl Scene {
     }
 
     /// Opens a fold or a pile when it is pressed.
-    pub(super) fn on_press(&self, sight: Sight, set_sight: &Callback<Sight>) -> Callback<Part, bool> {
-        let (layout, set_sight) = (self.layout.clone(), set_sight.clone());
+    pub(super) fn on_press(&self, props: &ViewProps) -> Callback<Part, bool> {
+        let layout = self.layout.clone();
+        let on_zoom = props.look(|sight, zoom_ns| sight.zoom_ns = Some(zoom_ns));
+        let on_pile = props.look(|sight, ()| sight.has_all_nodes = true);
         Callback::from(move |part| {
-            let opened = match part {
-                Part::Fold(at) => {
-                    let fold = layout.axis.folds.get(at as usize);
-                    fold.map(|fold| Sight { window: Some((fold.from_ns, fold.to_ns)), ..sight })
+            match part {
+                Part::Fold(at) if let Some(fold) = layout.axis.folds.get(at as usize) => {
+                    on_zoom.emit((fold.from_ns, fold.to_ns));
                 }
-                Part::Others(_) => Some(Sight { is_unfolded: true, ..sight }),
-                _ => None,
-            };
-            opened.inspect(|sight| set_sight.emit(*sight)).is_some()
+                Part::Others(_) => on_pile.emit(()),
+                _ => return false,
+            }
+            true
         })
     }
 
@@ -178,9 +157,9 @@ impl Scene {
     }
 }
 
-/// Tries the crash at each time of its track, in slices. Empty until all are known.
+/// Tries the crash at each time of its track, in slices. `None` until all are known.
 #[hook]
-fn use_tried_times(scene: &Scene, is_held: bool) -> Shared<Vec<(u64, bool)>> {
+fn use_tried_times(scene: &Scene, is_held: bool) -> Option<Shared<Vec<(u64, bool)>>> {
     let current = use_memo((!is_held).then(|| scene.clone()), |scene| {
         let scene = scene.as_ref()?;
         CrashTrials::new(scene.results.run.scenario(), &scene.lanes(), &scene.layout)
@@ -210,8 +189,8 @@ fn use_tried_times(scene: &Scene, is_held: bool) -> Shared<Vec<(u64, bool)>> {
     });
     let none = use_memo((), |()| Vec::new());
     match &*known {
-        Some((answered, tried)) if Some(answered) == trials.as_ref() => tried.clone(),
-        _ => Shared(none),
+        Some((answered, tried)) if Some(answered) == trials.as_ref() => Some(tried.clone()),
+        _ => trials.is_none().then_some(Shared(none)),
     }
 }
 
@@ -257,8 +236,10 @@ pub(super) fn Diagram(
         layers.map(Shared::new)
     });
     let tried = use_tried_times(scene, *is_held);
-    let track =
-        Shared(use_memo((scene.clone(), tried), |(_, tried)| timing::harmful_times(&lanes, layout, tried)));
+    let is_trying = tried.is_none();
+    let track = Shared(use_memo((scene.clone(), tried), |(_, tried)| {
+        timing::harmful_times(&lanes, layout, tried.as_ref().map_or(&[], |known| known))
+    }));
     let chosen = pointed.filter(|_| !is_held).and_then(|part| scene.operation(part));
     let highlight = Shared(use_memo((scene.clone(), chosen), |_| timing::highlight(&lanes, layout, chosen)));
     let (explanation, ([ground, hits, shapes, knobs, handles, invitation], room)) = (use_known(), &*run);
@@ -272,7 +253,7 @@ pub(super) fn Diagram(
     ];
     let (width, height) = layout.size;
     let picture = html! {
-        <svg class="picture sequence unscaled" viewBox={view_box(layout.size)} width={px(width)} height={px(height)} role="group" aria-label={timeline::text::title(&lanes)} font-family={FONT}>
+        <svg class={classes!("picture", "sequence", "unscaled", is_trying.then_some("trying"))} viewBox={view_box(layout.size)} width={px(width)} height={px(height)} role="group" aria-label={timeline::text::title(&lanes)} font-family={FONT}>
             { for layers.into_iter().map(|layer| html! { <Layer layer={layer.clone()} /> }) }
             if *is_invited { <Layer layer={invitation.clone()} /> }
         </svg>

@@ -1,6 +1,6 @@
 //! The drawer's contents for the sequence views.
 
-use super::diagram::{Scene, Sight};
+use super::diagram::Scene;
 use crate::{
     components::{
         Layer,
@@ -35,8 +35,6 @@ pub(in crate::views) struct Opened<'a> {
     /// The setup whose events have menus in the list.
     pub(super) lane: Option<u8>,
     pub(super) is_live: bool,
-    pub(super) sight: Sight,
-    pub(super) set_sight: &'a Callback<Sight>,
 }
 
 const ADDING: &str = "Under “Edit”, the buttons with a “+” add an event at the time shown, or at the end, after the last request has ended. “Add” also offers another key, a new client and a node that joins.";
@@ -100,24 +98,24 @@ fn sections(opened: &Opened<'_>) -> Html {
     }
 }
 
-fn settings(&Opened { at_ns, playing, scene, sight, set_sight, .. }: &Opened<'_>) -> Html {
+fn settings(&Opened { props, at_ns, playing, scene, .. }: &Opened<'_>) -> Html {
     let Some(scene) = scene else {
         return html! { <fieldset><legend>{ "Picture" }</legend>{ speed(playing) }</fieldset> };
     };
     let axis = &scene.layout.axis;
     let (length_ns, middle_ns) = (axis.to_ns - axis.from_ns, at_ns.clamp(axis.from_ns, axis.to_ns));
     let from_ns = middle_ns.saturating_sub(length_ns / 4).clamp(axis.from_ns, axis.to_ns - length_ns / 2);
-    let zoom = |name, label: &str, is_off, window| {
-        button(name, "", label.into(), is_off, set_sight.reform(move |_| Sight { window, ..sight }))
+    let zoom = |name, label: &str, is_off, zoom_ns| {
+        button(name, "", label.into(), is_off, props.look(move |sight, _| sight.zoom_ns = zoom_ns))
     };
     html! {
             <fieldset>
                 <legend>{ "Picture" }</legend>
                 { speed(playing) }
-                { check("even", "Even steps, not true time", sight.is_flat, &set_sight.reform(move |is_flat| Sight { is_flat, ..sight })) }
+                { check("even", "Even steps, not true time", props.sight().has_even_steps, &props.look(|sight, is_on| sight.has_even_steps = is_on)) }
     <div class="row">
                     { zoom("zoom-in", "Zoom in at the clock", length_ns < 1_000, Some((from_ns, from_ns + length_ns / 2))) }
-                    { zoom("zoom-out", "Whole run", sight.window.is_none(), None) }
+                    { zoom("zoom-out", "Whole run", props.sight().zoom_ns.is_none(), None) }
                 </div>
             </fieldset>
         }

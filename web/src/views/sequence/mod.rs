@@ -8,7 +8,7 @@ mod pictures;
 mod rows;
 
 pub(super) use drawer::{Opened, contents};
-pub(crate) use pictures::{DIAGRAMS, choosing, load_diagrams, load_stage, loaded_stage};
+pub(crate) use pictures::{DIAGRAMS, load_diagrams, load_stage, loaded_stage};
 
 use super::{
     ViewProps,
@@ -25,7 +25,7 @@ use crate::{
     page::Tab,
     state::Action,
 };
-use diagram::{Diagram, Sight, Wishes, use_scene};
+use diagram::{Diagram, Wishes, use_scene};
 use quorate_figures::{
     picture::Part,
     text::words_on_screen,
@@ -98,12 +98,8 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
     // The headline is about the whole run, wherever the clock is.
     let results = Results { at_ns: until_ns, ..props.results.clone() };
     let headline = use_memo(results.clone(), sequence.view.headline);
-    let (sight, set_sight) = use_choice::<Sight>();
     let (hint, on_hold) = use_choice::<Option<&'static str>>();
     let (pointed, on_point) = use_choice::<Option<Part>>();
-    use_effect_with((state.scenario().preset().id, set_sight.clone()), |(_, set_sight)| {
-        set_sight.emit(Sight::default());
-    });
 
     let lanes = SequenceView::all_lanes(&results);
     let budget = state.budget();
@@ -115,11 +111,9 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
         is_to_scale.replace(scenario.is_drawn_to_scale());
     }
     let is_story = !*is_to_scale.borrow();
-    let told =
-        use_told(&results, is_story.then_some((room, sight)), is_editable, budget.clone(), hint.is_some());
-    let has_all_messages = state.has_all_messages();
-    let wishes = Wishes { about_ns: headline.about_ns, is_editable, is_page, has_all_messages, budget };
-    let scene = use_scene(&results, told.is_none().then_some((room, sight)), wishes, hint.is_some());
+    let told = use_told(&results, is_story.then_some(room), is_editable, budget.clone(), hint.is_some());
+    let wishes = Wishes { about_ns: headline.about_ns, is_editable, is_page, budget };
+    let scene = use_scene(&results, told.is_none().then_some(room), wishes, hint.is_some());
     let track = told.as_ref().map_or_else(|| (*track).clone(), |told| told.track.clone());
     let pace = told.as_ref().map(rows::Told::pace).or_else(|| scene.as_ref().map(diagram::Scene::pace));
     let playing = use_player(props, &track, &stage, pace);
@@ -129,7 +123,7 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
     let chart = props.widget.as_ref().filter(|_| told.is_none());
     let chart =
         chart.and_then(|_| (sequence.view.key_figure)(&Results { at_ns, ..results.clone() }, room.width));
-    let on_lane = set_sight.reform(move |lane| Sight { lane: Some(lane), ..sight });
+    let on_lane = props.look(|sight, lane| sight.setup = Some(lane));
     let is_invited = is_page && !state.can_undo() && !playing.is_playing && hint.is_none();
     let lane_tabs = |chosen: usize| {
         let all = tabs(lanes.iter().map(|lane| lane_label(lane, at_ns)), chosen, &on_lane);
@@ -143,13 +137,13 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
                 if is_editable && scenario.followed_line().is_some() { <button type="button" name="main-story" onclick={on_click(&props.dispatch, Action::Edit(Edit::written(key::FOLLOW, "none")))}>{ "Back to the main story" }</button> }
             } else if let Some(scene) = &scene {
                 <Diagram scene={scene.clone()} {at_ns} is_secret={playing.is_introducing} {is_invited} is_held={hint.is_some()} has_numbers={props.tab() == Some(Tab::Why)} {pointed} />
-                if sight.window.is_some() { { button("whole-run", "", "Show the whole run".into(), false, set_sight.reform(move |_| Sight { window: None, ..sight })) } }
+                if SequenceView::zoom_ns(&results).is_some() { { button("whole-run", "", "Show the whole run".into(), false, props.look(|sight, _| sight.zoom_ns = None)) } }
             }
         </div>
     };
     let (target, on_press) = match (&told, &scene) {
-        (Some(told), _) => (told.targets(at_ns), told.on_press(sight, &set_sight, &props.dispatch)),
-        (_, Some(scene)) => (scene.targets(at_ns), scene.on_press(sight, &set_sight)),
+        (Some(told), _) => (told.targets(at_ns), told.on_press(props)),
+        (_, Some(scene)) => (scene.targets(at_ns), scene.on_press(props)),
         _ => (Handlers::default().target, Handlers::default().on_press),
     };
     let on_key = keys::on_key(&target, props, &playing.on_action);
@@ -172,8 +166,6 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
         scene: scene.as_ref(),
         lane: told.as_ref().map(|told| told.lane as u8),
         is_live: false,
-        sight,
-        set_sight: &set_sight,
     });
     let (drawer, key) = opened.as_ref().map_or_default(edition.drawer);
     let is_question = playing.is_introducing

@@ -2,9 +2,9 @@
 
 use super::{DrawPicture, Edition, SequenceProps, draw_diagrams, live};
 use crate::{
-    components::{Dispatch, focus, form_elements::on_click},
+    components::{Dispatch, focus},
     parts::{NotLoaded, part, use_loading},
-    state::Action,
+    state::{Action, choosing},
     views::{
         ViewProps, placeholder,
         section::{Parts, section},
@@ -15,21 +15,13 @@ use quorate_figures::{
     stage::{CAMERA, Camera},
     view::Results,
 };
-use quorate_model::{
-    scenario::{DiagramKind, Edit, key},
-    util::Named,
-};
+use quorate_model::{scenario::DiagramKind, util::Named};
 use std::cell::Cell;
 use web_sys::Element;
 use yew::prelude::*;
 
 pub(crate) const DIAGRAMS: [(DiagramKind, &str); 3] =
     [(DiagramKind::Stage, "Live"), (DiagramKind::Story, "Story"), (DiagramKind::Scale, "Timing")];
-
-/// An address only names a picture that isn't the usual one.
-pub(crate) fn choosing(kind: DiagramKind, usual: DiagramKind) -> Edit {
-    Edit::written(key::PICTURE, if kind == usual { "auto" } else { kind.id() })
-}
 
 pub(crate) struct StagePart {
     draw: DrawPicture,
@@ -81,7 +73,7 @@ pub(super) fn Pictures(PicturesProps { edition, view }: &PicturesProps) -> Html 
     let is_stage = shown == DiagramKind::Stage;
     let draw = if is_stage { loaded_stage().map(|stage| stage.draw) } else { (edition.diagrams)() };
     let is_waiting = draw.is_none();
-    let choice = html! { if view.has_controls() && view.widget.is_some() { <Choice {shown} {usual} {has_stage} {is_waiting} {wants_focus} has_all_messages={view.state.has_all_messages()} dispatch={view.dispatch.clone()} /> } };
+    let choice = html! { if view.has_controls() && view.widget.is_some() { <Choice {shown} {usual} {has_stage} {is_waiting} {wants_focus} has_all_messages={view.sight().has_all_messages} on_all_messages={view.look(|sight, is_on| sight.has_all_messages = is_on)} dispatch={view.dispatch.clone()} /> } };
     let props = SequenceProps { edition, view: view.clone(), choice };
     match draw {
         Some(draw) => draw(props),
@@ -119,6 +111,7 @@ struct ChoiceProps {
     has_stage: bool,
     is_waiting: bool,
     has_all_messages: bool,
+    on_all_messages: Callback<bool>,
     /// Another picture draws the buttons again, and they take the focus back.
     wants_focus: Shared<Cell<bool>>,
     dispatch: Dispatch,
@@ -126,7 +119,16 @@ struct ChoiceProps {
 
 #[component]
 fn Choice(
-    ChoiceProps { shown, usual, has_stage, is_waiting, has_all_messages, wants_focus, dispatch }: &ChoiceProps,
+    ChoiceProps {
+        shown,
+        usual,
+        has_stage,
+        is_waiting,
+        has_all_messages,
+        on_all_messages,
+        wants_focus,
+        dispatch,
+    }: &ChoiceProps,
 ) -> Html {
     let root = use_node_ref();
     {
@@ -148,7 +150,8 @@ fn Choice(
         });
         html! { <button type="button" name={kind.id()} aria-pressed={(kind == *shown).to_string()} {onclick}>{ label }</button> }
     };
-    let on_all = on_click(dispatch, Action::AllMessages(!has_all_messages));
+    let is_wanted = !has_all_messages;
+    let on_all = on_all_messages.reform(move |_| is_wanted);
     html! {
         <div class="picture-choice" role="group" aria-label="Picture" ref={root}>
             { for DIAGRAMS.into_iter().skip(usize::from(!has_stage)).map(button) }

@@ -1,10 +1,10 @@
 //! Tells a run as a story, with a row for each step. Only the later rows and the travelling messages change while it plays.
 
-use super::diagram::{Sight, TABS, Targets};
+use super::diagram::{TABS, Targets};
 use crate::{
-    components::{Dispatch, Layer, Shown},
+    components::Layer,
     state::Action,
-    views::{causes::use_known, player::Pace},
+    views::{ViewProps, causes::use_known, player::Pace},
 };
 use gloo_events::{EventListener, EventListenerOptions};
 use quorate_figures::{
@@ -14,12 +14,12 @@ use quorate_figures::{
     player::Track,
     story::{self, Diagram, Pins, Scene, Story},
     timeline::{
-        SequenceView, Telling,
+        self, SequenceView, Telling,
         editor::{Drawn, Editor},
     },
     view::Results,
 };
-use quorate_model::scenario::{Edit, ScriptLine, key};
+use quorate_model::scenario::{Edit, key};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -50,59 +50,34 @@ impl PartialEq for Told {
 #[hook]
 pub(super) fn use_told(
     results: &Results,
-    shown: Option<(Room, Sight)>,
+    shown: Option<Room>,
     is_editable: bool,
     budget: Option<Budget>,
     is_held: bool,
 ) -> Option<Told> {
     let (settled, explanation) = (use_mut_ref(|| None), use_known());
-    let touched = use_touched(results.run.scenario().experiment().script_lines(), is_held);
     if !is_held || settled.borrow().is_none() {
-        settled.replace(Some((results.clone(), shown, explanation, touched, is_editable)));
+        settled.replace(Some((results.clone(), shown, explanation, is_editable)));
     }
     let told = use_memo(settled.borrow().clone(), |input| {
-        let (results, shown, explanation, touched, is_editable) = input.as_ref()?;
-        let (room, sight) = (*shown)?;
-        let telling = Telling::new(results, sight.lane)?;
+        let (results, shown, explanation, is_editable) = input.as_ref()?;
+        let room = (*shown)?;
+        let telling = Telling::new(results, None)?;
         let (lane, has_tabs) = (telling.lane, telling.setups > 1);
-        let causes = explanation.as_ref().map_or_default(|it| story::pins(it, lane));
-        let pins = Pins { lines: touched.clone(), ..causes };
+        let pins = timeline::pins(results, explanation.as_deref());
         let script = results.run.scenario().experiment().script_lines();
         let movable: Option<Vec<usize>> =
             budget.as_ref().map(|it| (0..script.len()).filter(|at| it.covers(&script[*at])).collect());
         // A player's faults get rows even if they did no harm.
         let pins = Pins { lines: movable.clone().unwrap_or(pins.lines), ..pins };
-        let scene = Scene {
-            is_editable: *is_editable,
-            movable: movable.as_deref(),
-            shows_all: sight.has_all_rows,
-            ..telling.scene(&pins)
-        };
+        let scene = Scene { is_editable: *is_editable, movable: movable.as_deref(), ..telling.scene(&pins) };
         let height = room.height.unwrap_or(USUAL_HEIGHT) - if has_tabs { TABS } else { 0.0 };
         let diagram = story::diagram(scene, (room.width, height));
         let track = Shared::new(diagram.track(results.run.scenario()));
         let (story, diagram) = (Shared::new(telling.story), Shared::new(diagram));
         Some(Told { results: results.clone(), lane, story, diagram, track, has_tabs, budget: budget.clone() })
     });
-    let shown_setup = use_context::<Shared<Shown>>();
-    if let Some(shown) = shown_setup {
-        shown.setup.set((*told).as_ref().map(|told| told.lane));
-    }
     (*told).clone()
-}
-
-/// The lines that the last change of the script added or moved. They get rows, so that the reader sees what they did.
-#[hook]
-pub(super) fn use_touched(script: &[ScriptLine], is_held: bool) -> Vec<usize> {
-    /// More new lines than this are another story.
-    const MOST: usize = 2;
-    let last = use_mut_ref(|| (script.to_vec(), Vec::new()));
-    let (known, touched) = &mut *last.borrow_mut();
-    if !is_held && known != script {
-        let new: Vec<usize> = (0..script.len()).filter(|at| !known.contains(&script[*at])).collect();
-        (*known, *touched) = (script.to_vec(), if new.len() <= MOST { new } else { Vec::new() });
-    }
-    touched.clone()
 }
 
 impl Told {
@@ -133,13 +108,10 @@ impl Told {
     }
 
     /// A press follows a request, opens the timing of a row, or shows the rows that were left out.
-    pub(super) fn on_press(
-        &self,
-        sight: Sight,
-        set_sight: &Callback<Sight>,
-        dispatch: &Dispatch,
-    ) -> Callback<Part, bool> {
-        let (told, set_sight, dispatch) = (self.clone(), set_sight.clone(), dispatch.clone());
+    pub(super) fn on_press(&self, props: &ViewProps) -> Callback<Part, bool> {
+        let (told, dispatch) = (self.clone(), props.dispatch.clone());
+        let on_all_rows = props.look(|sight, ()| sight.has_all_rows = !sight.has_all_rows);
+        let on_zoom = props.look(|sight, zoom_ns| sight.zoom_ns = zoom_ns);
         Callback::from(move |part| {
             let is_new = |line: u32| {
                 let request = told.story.request_of(line as usize);
@@ -149,14 +121,10 @@ impl Told {
                 Part::Event(_, line) if is_new(line) => {
                     dispatch.emit(Action::Edit(Edit::written(key::FOLLOW, line + 1)));
                 }
-                Diagram::ALL_ROWS => set_sight.emit(Sight { has_all_rows: !sight.has_all_rows, ..sight }),
+                Diagram::ALL_ROWS => on_all_rows.emit(()),
                 Part::Fold(number) => {
-                    set_sight.emit(Sight {
-                        window: told.diagram.window_ns(number as usize - 1),
-                        lane: Some(told.lane),
-                        ..sight
-                    });
                     dispatch.emit(Action::Edit(Edit::written(key::PICTURE, "scale")));
+                    on_zoom.emit(told.diagram.window_ns(number as usize - 1));
                 }
                 _ => return false,
             }

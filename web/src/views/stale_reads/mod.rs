@@ -20,7 +20,7 @@ use quorate_figures::{
     Shared,
     picture::Room,
     stale_reads::{
-        StalenessQuestion, TrialResults, VIEW, blocks, stops,
+        StalenessQuestion, TrialResults, VIEW, blocks, shown_delay_ns, stops,
         text::{self, QUANTILE},
     },
 };
@@ -38,12 +38,11 @@ const KEY: &str = "The discs are the copies of one key, just after a write. Each
 pub(crate) fn StaleReadsView(props: &ViewProps) -> Html {
     let ViewProps { state, spawn_worker, widget, .. } = props;
     let (stage, room) = use_stage(props, false);
-    let after = use_state_eq(|| 0_u64);
     let question = StalenessQuestion::new(state.scenario()).ok();
     let trials = use_findings(question.clone(), state.scenario().address(), spawn_worker.clone());
     let done = trials.done.as_ref();
     let (step_ns, count) = done.map_or((1, 1), |done| stops(&done.findings, QUANTILE));
-    let at_ns = (*after).min(step_ns * count);
+    let at_ns = done.map_or(0, |done| shown_delay_ns(state.scenario(), done));
     let chart = use_memo((trials.done.clone(), at_ns, room), |(done, at_ns, room)| {
         done.as_ref().map(|done| chart(done, *at_ns, *room))
     });
@@ -53,8 +52,8 @@ pub(crate) fn StaleReadsView(props: &ViewProps) -> Html {
     }
     let Some(question) = question else { return Html::default() };
     let oninput = {
-        let after = after.setter();
-        forward(&Callback::from(move |ns: u64| after.set(ns)), move |event: InputEvent| {
+        let on_delay = props.look(|sight, delay_ns| sight.read_delay_ns = delay_ns);
+        forward(&on_delay, move |event: InputEvent| {
             let input: HtmlInputElement = event.target()?.dyn_into().ok()?;
             Some(input.value().parse::<u64>().ok()? * step_ns)
         })

@@ -14,6 +14,7 @@ pub(super) mod plot;
 pub(super) mod quorum;
 pub(super) mod raft;
 pub(super) mod rule;
+pub(super) mod sight;
 pub(super) mod system;
 pub(super) mod time;
 pub(super) mod tokens;

@@ -70,6 +70,22 @@ impl<N: Copy + Sync + ToString + Into<u64> + TryFrom<u64>> Kind for Count<N> {
     }
 }
 
+/// An index into a list of at most this length. An address counts from 1.
+pub(super) struct Index(pub(super) u32);
+
+impl Kind for Index {
+    type Value = usize;
+    fn read(&self, text: &str) -> Result<usize, Problem> {
+        Count(1..=self.0).read(text).map(|number| number as usize - 1)
+    }
+    fn write(&self, index: usize) -> String {
+        (index + 1).to_string()
+    }
+    fn values(&self) -> String {
+        Count(1..=self.0).values()
+    }
+}
+
 /// A time in nanoseconds, written in the largest unit that gives a whole number: `250us`, `80ms`, `2s`.
 pub(super) struct Duration(pub(super) RangeInclusive<u64>);
 

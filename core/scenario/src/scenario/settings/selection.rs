@@ -11,8 +11,23 @@ macro_rules! selected {
     }};
 }
 
-const RING: [&str; 11] =
-    ["Nodes", "Partitions", "place", "rf", "isr", "seed", "at", "Keys", "show", "theme", "text"];
+const RING: [&str; 15] = [
+    "Nodes",
+    "Partitions",
+    "place",
+    "rf",
+    "isr",
+    "seed",
+    "at",
+    "Keys",
+    "show",
+    "theme",
+    "text",
+    "spotlight",
+    "panel",
+    "unfolded",
+    "unfolded-parts",
+];
 
 pub static SETTINGS: &[Setting] = &select::<{ length(PARTS) }>(&[]);
 pub(in crate::scenario) static RING_SETTINGS: &[Setting] = selected!(RING);

@@ -6,7 +6,7 @@
 use super::{
     Key, Setting,
     field::{Access, Grammar, Plain, plain, typed_key},
-    kind::{Control, Count, Custom, Duration, Listed, Or, Rate, Shown, Switch, Word},
+    kind::{Control, Count, Custom, Duration, Index, Listed, Or, Rate, Shown, Switch, Word},
     rule::{LEADER, LEADERLESS, MULTI_LEADER, RAFT},
     settings,
 };
@@ -16,18 +16,18 @@ use crate::{
         DataKind, DiagramKind, Expectation, FailureRates, Generated, IndexKind, KeyLayout, KeyPicture,
         LatencySource, Load, Mention, MergeMethod, Method, Never, NewKeys, NoteSubject, OfflineEdit,
         OldTable, OrderKey, Pick, PlacementKind, PlotLine, QueryPanel, Questions, RangeChange, Replication,
-        Safeguard, Scenario, SchemeKind, ServiceTime, Setups, Show, Text, TextSize, Theme, TokenRule,
-        Verification, View, Wanted, comparison,
+        Safeguard, Scenario, SchemeKind, ServiceTime, Setups, Show, Spotlight, Text, TextSize, Theme,
+        TokenRule, Verification, View, Wanted, comparison,
         grammar::{
-            asking, failures, latency, load, merging, narration, nodes, page, partitions, plot, raft, system,
-            time, tokens, unit, value, verb,
+            asking, failures, latency, load, merging, narration, nodes, page, partitions, plot, raft, sight,
+            system, time, tokens, unit, value, verb,
         },
         key,
         merging_options::FIRST_EDITS,
         named_keys, stated,
     },
     transactions::{LostMessage, interleaving::Isolation},
-    util::{NodeId, limit},
+    util::{NodeId, Unit, limit},
     workload::Arrival,
 };
 use alloc::{string::String, string::ToString, vec::Vec};
@@ -54,6 +54,9 @@ const REQUESTS: &[&str] = &[
     "10000", "20000", "50000", "100000",
 ];
 
+/// No board has more panels than this.
+const MOST_PANELS: u32 = 99;
+
 /// The parts of the table. The two consistency levels come later in an address than the other leaderless rules.
 pub(super) const PARTS: &[&[Setting]] = &[
     CLUSTER_AND_MODES,
@@ -65,6 +68,7 @@ pub(super) const PARTS: &[&[Setting]] = &[
     RUN,
     LEADERLESS.split_at(2).0,
     VIEWS,
+    SIGHT,
 ];
 
 settings! {
@@ -778,7 +782,7 @@ settings! {
         WHATIF in View: Option<Alternative> {
             names: &["what if"],
             label: "What if",
-            help: "A second run next to the first. It lacks one event, counted from 1, or has another rule: `drop.2` or `ack.sync`.",
+            help: "A second run next to the first. It lacks one event, counted from 1, or has another rule: `drop.2` or `ack.sync`. `2.ack.sync` changes the second setup.",
             default: "none",
             group: "Run",
             field: plain!(View.alternative: Custom(Alternative::read, |it| it.map_or_else(|| "none".into(), |it| it.words()))),
@@ -1614,6 +1618,104 @@ settings! {
             default: "normal",
             group: "Page",
             field: plain!(View.text: Word::new()),
+        }
+    }
+    SIGHT {
+        TAB in View: Option<usize> {
+            names: &["shown setup"],
+            label: "Shown setup",
+            help: "The setup that the stage or the story shows, counted from 1. The second run of a `what if` comes last. `auto` is the setup of the headline.",
+            default: "auto",
+            group: "Within the picture",
+            field: plain!(View.sight.setup: Or("auto", Index(limit::MODES + 1))),
+        }
+        PANEL in View: Option<usize> {
+            names: &["shown panel"],
+            label: "Shown panel",
+            help: "The panel or card that a picture shows if it has no room for all, counted from 1.",
+            default: "auto",
+            group: "Within the picture",
+            field: plain!(View.sight.panel: Or("auto", Index(MOST_PANELS))),
+        }
+        ALL_MESSAGES in View: bool {
+            names: &["show all messages"],
+            label: "Show all messages",
+            help: "The timing diagram also shows heartbeats, votes and the monitor.",
+            default: "off",
+            group: "Within the picture",
+            field: plain!(View.sight.has_all_messages: Switch),
+        }
+        ALL_NODES in View: bool {
+            names: &["show all nodes"],
+            label: "Show all nodes",
+            help: "The timing diagram gives each node its own row, also those that play no part.",
+            default: "off",
+            group: "Within the picture",
+            field: plain!(View.sight.has_all_nodes: Switch),
+        }
+        EVEN_STEPS in View: bool {
+            names: &["even steps"],
+            label: "Even steps",
+            help: "The timing diagram gives each step the same width, instead of its true time.",
+            default: "off",
+            group: "Within the picture",
+            field: plain!(View.sight.has_even_steps: Switch),
+        }
+        ZOOM in View: Option<(u64, u64)> {
+            names: &["zoom"],
+            label: "Zoom",
+            help: "The stretch of time that the timing diagram shows: `10ms.25ms`. `none` is the whole run.",
+            default: "none",
+            group: "Within the picture",
+            field: plain!(View.sight.zoom_ns: Or("none", Custom(sight::read_zoom, sight::write_zoom))),
+        }
+        ALL_ROWS in View: bool {
+            names: &["show all rows"],
+            label: "Show all rows",
+            help: "The story leaves no row out.",
+            default: "off",
+            group: "Within the picture",
+            field: plain!(View.sight.has_all_rows: Switch),
+        }
+        ROWS in View: Vec<usize> {
+            names: &["pinned events"],
+            label: "Pinned events",
+            help: "The events that get a row in the story and on the stage even if they did no harm, counted from 1: `2_5`. The page adds those that you add or move.",
+            default: "none",
+            group: "Within the picture",
+            field: plain!(View.sight.pinned_lines: Custom(sight::read_lines, sight::write_lines)),
+        }
+        UNFOLDED in View: Vec<Unit> {
+            names: &["unfolded nodes"],
+            label: "Unfolded nodes",
+            help: "The nodes and racks that the picture of racks takes out of their piles: `n17_r2`.",
+            default: "none",
+            group: "Within the picture",
+            field: plain!(View.sight.picks.units: Custom(sight::read_units, sight::write_units)),
+        }
+        UNFOLDED_PARTS in View: Vec<u32> {
+            names: &["unfolded partitions"],
+            label: "Unfolded partitions",
+            help: "The partitions that get their own row in the picture of racks, counted from 1: `7_12`.",
+            default: "none",
+            group: "Within the picture",
+            field: plain!(View.sight.picks.partitions: Custom(sight::read_partitions, sight::write_partitions)),
+        }
+        SPOTLIGHT in View: Spotlight {
+            names: &["spotlight"],
+            label: "Spotlight",
+            help: "The subject of the ring: the followed `key`, the whole `ring`, or the slices of a node such as `n2`. `auto` is a node that joins or leaves, or else a key that you follow.",
+            default: "auto",
+            group: "Within the picture",
+            field: plain!(View.sight.spotlight: Custom(sight::read_spotlight, sight::write_spotlight)),
+        }
+        READ_DELAY in View: u64 {
+            names: &["shown read delay"],
+            label: "Shown read delay",
+            help: "The time between the write and the read that the picture of stale reads frames.",
+            default: "0",
+            group: "Within the picture",
+            field: plain!(View.sight.read_delay_ns: Duration(0..=limit::SIM_NS)),
         }
     }
 }

@@ -140,7 +140,8 @@ impl<'a> Judge<'a> {
             None => (0..tokens.0.len()).any(|first| drawn == from(first)),
         };
         self.expect(is_in_order, "the discs are not the tokens in their order");
-        let marks = self.picture.descendants().into_iter().filter(|mark| mark.part() == Some(Part::Key));
+        let is_key = |mark: &&Element| matches!(mark.part(), Some(Part::Key | Part::NamedKey(_)));
+        let marks = self.picture.descendants().into_iter().filter(is_key);
         let circles: Vec<_> = marks.chain(all(all(self.picture, "tokens")[0], "node")).map(circle).collect();
         for disc in all(all(self.picture, "tokens")[0], "node") {
             let (centre, radius) = circle(disc);
@@ -344,8 +345,8 @@ impl<'a> Judge<'a> {
     /// Each named key has its name, and a dot between the right discs or in the right place.
     fn named_keys(&mut self) {
         let scenario = self.truth.run.scenario();
-        let marks: Vec<_> =
-            self.picture.descendants().into_iter().filter(|mark| mark.part() == Some(Part::Key)).collect();
+        let is_named = |mark: &&Element| matches!(mark.part(), Some(Part::NamedKey(_)));
+        let marks: Vec<_> = self.picture.descendants().into_iter().filter(is_named).collect();
         for key in scenario.view().named_keys.iter().map(Text::as_str) {
             let is_called = |mark: &&&Element| {
                 let name = words(mark).first().and_then(|words| words.split(" → ").next());

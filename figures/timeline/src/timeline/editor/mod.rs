@@ -310,9 +310,11 @@ impl Editor<'_> {
             Part::Knob(_, index) => lane.protocol.knob(index as usize, ruler),
             Part::Addition(index) => Some(additions::target(spot, index as usize)),
             Part::Plus => additions::first_member(self.scenario).map(Target::direct),
-            Part::Keep(_) | Part::Close(_) if let Some(alternative) = self.scenario.alternative() => {
-                let is_kept = matches!(part, Part::Keep(_)) == lane.alternative.is_some();
-                Some(Target::direct(Choice::new("Keep", modes::settle(alternative, is_kept))))
+            Part::Keep(_) if let Some(alternative) = lane.alternative => {
+                Some(Target::direct(Choice::new("Keep", modes::keep_alternative(self.scenario, alternative))))
+            }
+            Part::Close(_) if lane.alternative.is_some() => {
+                Some(Target::direct(Choice::new("Remove", [modes::end_what_if()])))
             }
             Part::Keep(mode) => {
                 Some(Target::direct(Choice::new("Keep", modes::keep(self.scenario, mode.into()))))

@@ -4,7 +4,7 @@ use crate::view::Comparing;
 use quorate_model::{
     protocol::leader_follower::Waits,
     results::Runner,
-    scenario::{Alternative, Edit, Mode, SETTINGS, Scenario, key},
+    scenario::{Alternative, Edit, Mode, SETTINGS, Scenario, key, setting},
 };
 
 /// The edits that give a mode of `scenario` the rules of a mode of `source`.
@@ -21,13 +21,26 @@ fn copy(source: &Scenario, from: usize, scenario: &Scenario, to: usize) -> Vec<E
     differing.collect()
 }
 
-/// The edits behind "Keep" and "×" while an alternative is shown. They either make it the scenario, or drop it.
-pub(super) fn settle(alternative: &Alternative, is_kept: bool) -> Vec<Edit> {
-    [Edit::written(key::WHATIF, "none")].into_iter().chain(is_kept.then(|| alternative.into())).collect()
+/// Removes the second run of a "What if".
+pub fn end_what_if() -> Edit {
+    Edit::set(setting::WHATIF, None)
+}
+
+/// The edits that make the second run of a "What if" the only one.
+pub(super) fn keep_alternative(scenario: &Scenario, alternative: &Alternative) -> Vec<Edit> {
+    let mut edits = vec![end_what_if()];
+    if scenario.modes().len() > 1 {
+        edits.extend(only(&scenario.without_alternative(), &[scenario.setup_of_alternative()]));
+    }
+    edits.push(alternative.into());
+    edits
 }
 
 /// The edits that leave only one mode.
 pub fn keep(scenario: &Scenario, mode: usize) -> Vec<Edit> {
+    if scenario.alternative().is_some() {
+        return [vec![end_what_if()], keep(&scenario.without_alternative(), mode)].concat();
+    }
     if Runner::has_rival(scenario) {
         return remove(scenario, 1 - mode.min(1));
     }
@@ -72,6 +85,13 @@ fn renumbered(scenario: &Scenario, key: &str, kept: &[usize]) -> Option<Edit> {
 }
 
 pub fn remove(scenario: &Scenario, mode: usize) -> Vec<Edit> {
+    match scenario.alternative() {
+        Some(alternative) if Runner::drawn_setups(scenario) == 1 => {
+            return keep_alternative(scenario, alternative);
+        }
+        Some(_) => return [vec![end_what_if()], remove(&scenario.without_alternative(), mode)].concat(),
+        None => {}
+    }
     if Runner::has_rival(scenario) {
         let semi_synchronous =
             [("repl", "leader"), ("show", "time"), ("ack", "semi.1")].into_iter().filter(|_| mode == 0);
@@ -87,8 +107,8 @@ pub fn remove(scenario: &Scenario, mode: usize) -> Vec<Edit> {
 
 /// The action of the button "Compare". It brings back the example's other modes, if it has some.
 pub(in crate::timeline) fn comparing(scenario: &Scenario) -> Comparing {
-    if let Some(alternative) = scenario.alternative() {
-        return Comparing::Stop(settle(alternative, false));
+    if scenario.alternative().is_some() {
+        return Comparing::Stop(vec![end_what_if()]);
     }
     if scenario.modes().len() > 1 {
         return Comparing::Stop(only(scenario, &[0]));

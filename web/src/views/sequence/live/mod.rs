@@ -4,16 +4,10 @@ mod reel;
 mod screen;
 mod strip;
 
-use super::{
-    Opened, SequenceProps,
-    diagram::{Sight, TABS},
-    edits, keep, lane_label,
-    rows::use_touched,
-    tab_words,
-};
+use super::{Opened, SequenceProps, diagram::TABS, edits, keep, lane_label, tab_words};
 use crate::{
     browser,
-    components::{Instant, Shown, forward, use_choice},
+    components::{Instant, forward},
     state::Action,
     views::{
         PHONE_BELOW, ViewProps,
@@ -27,10 +21,9 @@ use quorate_figures::{
     Shared,
     picture::{Part, Room, px},
     stage::{Cue, Layout, Playhead, Stage},
-    story::{self, Pins},
     text::instant,
     timeline::{
-        SequenceView, Telling,
+        self, SequenceView, Telling,
         editor::{Drawn, Editor},
     },
     view::Results,
@@ -51,17 +44,12 @@ pub(super) fn draw(props: SequenceProps) -> Html {
 
 /// The reel of a run, and the setup that it shows. `None` unless the run has a story.
 #[hook]
-fn use_reel(
-    props: &ViewProps,
-    results: &Results,
-    lane: Option<usize>,
-) -> Option<(Shared<RefCell<Reel>>, usize)> {
+fn use_reel(props: &ViewProps, results: &Results) -> Option<(Shared<RefCell<Reel>>, usize)> {
     let Instant(at_ns) = use_context().unwrap_or(Instant(results.at_ns));
     let (last, explanation) = (use_mut_ref(|| None::<Shared<RefCell<Reel>>>), use_known());
-    let touched = use_touched(results.run.scenario().experiment().script_lines(), false);
-    let reel = use_memo((props.results.clone(), lane, explanation), |(_, lane, explanation)| {
-        let Telling { story, lane, .. } = Telling::new(results, *lane)?;
-        let pins = Pins { lines: touched, ..explanation.as_ref().map_or_default(|it| story::pins(it, lane)) };
+    let reel = use_memo((props.results.clone(), explanation), |(_, explanation)| {
+        let Telling { story, lane, .. } = Telling::new(results, None)?;
+        let pins = timeline::pins(results, explanation.as_deref());
         let order = Order { story, pins: &pins, scenario: results.run.scenario(), lane, at_ns };
         let before = last.take();
         let reel =
@@ -91,15 +79,14 @@ fn Live(props: &SequenceProps) -> Html {
     // The headline is about the whole run, wherever the clock is.
     let results =
         Results { at_ns: view.results.run.scenario().experiment().until_ns(), ..view.results.clone() };
-    let (chosen, on_lane) = use_choice::<Option<usize>>();
     let update = use_force_update();
-    let Some((reel, lane)) = use_reel(view, &results, chosen) else {
+    let Some((reel, lane)) = use_reel(view, &results) else {
         return match (props.edition.diagrams)() {
             Some(draw) => draw(props.clone()),
             None => super::pictures::waiting(props.clone(), false, update),
         };
     };
-    html! { <Playing common={props.clone()} {results} {reel} {lane} on_lane={on_lane.reform(Some)} /> }
+    html! { <Playing common={props.clone()} {results} {reel} {lane} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -108,19 +95,15 @@ struct PlayingProps {
     results: Results,
     reel: Shared<RefCell<Reel>>,
     lane: usize,
-    on_lane: Callback<usize>,
 }
 
 #[component]
-fn Playing(PlayingProps { common, results, reel, lane, on_lane }: &PlayingProps) -> Html {
+fn Playing(PlayingProps { common, results, reel, lane }: &PlayingProps) -> Html {
     let (SequenceProps { edition, view: props, choice }, lane) = (common, *lane);
     let (sequence, (root, room)) = (edition.sequence, use_stage(props, false));
     let (is_page, followers) = (props.widget.is_none(), use_memo((), |()| Followers::default()));
     // An instant from the address moves the reel, so this must be drawn again.
     let _: Option<Instant> = use_context();
-    if let Some(shown) = use_context::<Shared<Shown>>() {
-        shown.setup.set(Some(lane));
-    }
     let (update, speed) = (use_force_update(), use_state_eq(|| FIRST_SPEED));
     let on_change = use_callback((reel.clone(), props.dispatch.clone()), move |(), (reel, dispatch)| {
         if !reel.borrow().is_introducing {
@@ -164,9 +147,10 @@ fn Playing(PlayingProps { common, results, reel, lane, on_lane }: &PlayingProps)
     let screen = html! {
         <Screen reel={reel.clone()} layout={layout.clone()} {playhead} {is_playing} lane={editable} invites={is_opening && !is_playing && has_player && !(is_page && (props.is_presenting() || props.state.scenario().is_challenge()))} speed={*speed} followers={(*followers).clone()} on_row={on_change} />
     };
+    let on_lane = props.look(|sight, lane| sight.setup = Some(lane));
     let figure = html! {
         <div class="stage" ref={root}>
-            if lanes.len() > 1 { <div class="setup-tabs">{ tabs(lanes.iter().map(|it| lane_label(it, results.at_ns)), lane, on_lane) }if editable.is_some() && !is_page { { keep(&lanes[lane], lane) } }</div> }
+            if lanes.len() > 1 { <div class="setup-tabs">{ tabs(lanes.iter().map(|it| lane_label(it, results.at_ns)), lane, &on_lane) }if editable.is_some() && !is_page { { keep(&lanes[lane], lane) } }</div> }
             { unscaled(screen, layout.size.1, Room { height: room.height.filter(|_| !scrolls), ..room }) }
         </div>
     };
@@ -197,7 +181,6 @@ fn Playing(PlayingProps { common, results, reel, lane, on_lane }: &PlayingProps)
             { choice.clone() }
         </>
     };
-    let (sight, set_sight) = (Sight::default(), &Callback::noop());
     let opened = props.tab().map(|tab| Opened {
         tab,
         sequence,
@@ -207,8 +190,6 @@ fn Playing(PlayingProps { common, results, reel, lane, on_lane }: &PlayingProps)
         scene: None,
         lane: editable,
         is_live: true,
-        sight,
-        set_sight,
     });
     let (drawer, key) = opened.as_ref().map_or_default(edition.drawer);
     // A row can begin before its event, and the page is only drawn again when the next one begins.

@@ -17,7 +17,7 @@ const MOST_PASTS: usize = 50;
 /// A time between two stills is rounded to this, to keep the address short.
 const ADDRESS_STEP_NS: u64 = 10_000;
 
-/// A scenario without its instant, and the number of a setup.
+/// A scenario without its instant and its sight, and the number of a setup.
 type Subject = (Scenario, usize);
 
 pub(super) struct Reel {
@@ -52,7 +52,7 @@ pub(super) struct Order<'a> {
 impl Order<'_> {
     fn subject(&self) -> Subject {
         let looks = [("at", "end"), ("theme", "auto"), ("text", "normal")];
-        let plain = looks.into_iter().fold(self.scenario.clone(), |it, (key, value)| {
+        let plain = looks.into_iter().fold(self.scenario.without_sight(), |it, (key, value)| {
             it.with_edit(&Edit::written(key, value)).unwrap_or(it)
         });
         (plain, self.lane)

@@ -1,0 +1,14 @@
+//! The choice between the pictures of a replicated run.
+
+use quorate_figures::catalog::Kind;
+use quorate_model::scenario::{DiagramKind, Edit, Pane, Scenario, setting};
+
+/// True if the first view tells a replicated run, which has several pictures.
+pub(crate) fn is_replicated(scenario: &Scenario) -> bool {
+    matches!(Kind::of(scenario).pane, Pane::Time | Pane::Leaders | Pane::Raft)
+}
+
+/// An address only names a picture that isn't the usual one.
+pub(crate) fn choosing(kind: DiagramKind, usual: DiagramKind) -> Edit {
+    Edit::set(setting::PICTURE, if kind == usual { DiagramKind::Auto } else { kind })
+}
