@@ -21,7 +21,7 @@ fn on_the_stage_it_shows_the_cured_run() -> Outcome {
     reader.press("close")?;
     reader.press("before")?;
     assert_eq!(reader.address()?, "v=2&s=booking");
-    assert!(screen(&reader)? == lost);
+    assert_eq!(screen(&reader)?, lost);
     reader.check()
 }
 
@@ -40,6 +40,6 @@ fn in_timing_it_adds_a_band_and_keeps_every_setup() -> Outcome {
     reader.press("close")?;
     reader.press("before")?;
     assert_eq!(reader.address()?, "v=2&s=crash-modes");
-    assert!(screen(&reader)? == lost);
+    assert_eq!(screen(&reader)?, lost);
     reader.check()
 }
