@@ -2,7 +2,7 @@
 
 use quorate_model::util::Random;
 use quorate_test_kit::bulk;
-use quorate_tests::webdriver::Outcome;
+use quorate_tests::webdriver::{Failure, Outcome};
 
 use crate::{reader::Reader, screen::share_with};
 
@@ -75,8 +75,8 @@ fn after_any_press_the_link_shows_the_same_headline_and_picture() -> Outcome {
             story = format!("{story}, «{}»", press_any(&reader, &mut dice)?);
             share_with(&reader, &colleague, &story)?;
             reader.press("close")?;
+            reader.check().map_err(|failure| Failure::new(format!("{story}: {failure:?}")))?;
         }
-        reader.check()?;
     }
     Ok(())
 }
