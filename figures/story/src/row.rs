@@ -34,7 +34,9 @@ impl Drawing<'_> {
             row.beat.causes.iter().fold(String::new(), |all, number| format!("{all} Cause {number}."));
         let sentence = format!("{}{causes}", layout.scene.sentence(self.story(), &row.beat, layout.density));
         let label = format!("{time}{sentence}");
-        let (button, hit) = (Element::group(), area((0.0, line.top), (layout.x(0) - 14.0, line.height)));
+        // A widget that isn't measured yet can be narrower than its columns.
+        let words_width = (layout.x(0) - 14.0).max(0.0);
+        let (button, hit) = (Element::group(), area((0.0, line.top), (words_width, line.height)));
         let words = Element::group().children(self.words(&row.beat, line));
         // The words of a button differ from its label, which always has the whole time. So they lie on top of it.
         let on_top = || words.clone().with("aria-hidden", "true").with("pointer-events", "none");
