@@ -12,7 +12,7 @@ use quorate_causes::causes::review;
 use quorate_model::{
     consistency::Verdict,
     results::{Engines, Run, Runner},
-    scenario::{Edit, Scenario, Text, key},
+    scenario::{Edit, Scenario, Show, Text, key, setting},
     trace::{Ended, Names, OpAt, OpKind, Outcome, Trace, time_text},
 };
 use quorate_notation::notation::{Remark, answer, expectation_words, from_text};
@@ -87,7 +87,7 @@ impl Report {
 
     /// The names of the nodes on which the first setup places a key. They include nodes that are down.
     pub fn replicas_of(&self, key: &str) -> Result<Vec<String>, Error> {
-        let edits = [Edit::written(key::SHOW, "racks"), Edit::written(key::PICK, Text::escape(key))];
+        let edits = [Edit::set(setting::SHOW, Show::RACKS), Edit::written(key::PICK, Text::escape(key))];
         let run = Run::with(Engines::RACKS, self.scenario.with_edits(&edits).map_err(Error)?);
         let placed = run.racks().and_then(|racks| Some((racks, racks.followed()?)));
         let (racks, partition) = placed.ok_or_else(|| Error("no partition has this key".into()))?;

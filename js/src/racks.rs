@@ -3,7 +3,7 @@
 use crate::address::Address;
 use crate::error::{ApiError, ErrorCode};
 use quorate_model::results::{Racks, Run};
-use quorate_model::scenario::{Cluster, Edit, Scenario, key};
+use quorate_model::scenario::{Cluster, Edit, Scenario, Show, setting};
 use quorate_model::topology::Site;
 use quorate_model::util::{NodeId, OrderBy, Unit};
 use std::mem::discriminant;
@@ -11,7 +11,7 @@ use std::mem::discriminant;
 /// The scenario with the racks view shown and any comparison turned off.
 pub(crate) fn in_racks(scenario: Scenario) -> Scenario {
     let edited = |scenario: Scenario, edit| scenario.with_edit(&edit).unwrap_or(scenario);
-    edited(edited(scenario, Edit::written(key::SHOW, "racks")), Edit::Compare(None))
+    edited(edited(scenario, Edit::set(setting::SHOW, Show::RACKS)), Edit::Compare(None))
 }
 
 /// Parses an address and runs it with the racks view turned on.

@@ -11,7 +11,7 @@ use quorate_figures::{
 };
 use quorate_js_keys::words;
 use quorate_model::results::Run;
-use quorate_model::scenario::{self, Edit, Pane, Scenario, Theme, key};
+use quorate_model::scenario::{self, Edit, Pane, Scenario, Show, Theme, setting};
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -188,9 +188,9 @@ fn shown_in(picture: Picture, scenario: Scenario) -> Scenario {
         Picture::Racks => in_racks(scenario),
         Picture::Keys if !scenario.shows_ring() => in_racks(scenario),
         Picture::Sequence | Picture::Versions => {
-            scenario.with_edit(&Edit::written(key::SHOW, "time")).unwrap_or(scenario)
+            scenario.with_edit(&Edit::set(setting::SHOW, Show::TIME)).unwrap_or(scenario)
         }
-        Picture::Staleness => scenario.with_edit(&Edit::written(key::SHOW, "stale")).unwrap_or(scenario),
+        Picture::Staleness => scenario.with_edit(&Edit::set(setting::SHOW, Show::STALE)).unwrap_or(scenario),
         _ => scenario,
     }
 }

@@ -4,7 +4,7 @@ use minijinja::{Value, context};
 use quorate_cases::Case;
 use quorate_figures::challenge::Terms;
 use quorate_figures::text::anchor;
-use quorate_model::scenario::{Edit, Pane, Scenario, key};
+use quorate_model::scenario::{DiagramKind, Edit, Pane, Scenario, Show, setting};
 use quorate_notation::notation::from_text;
 
 use crate::drawn::DrawnPage;
@@ -68,10 +68,10 @@ impl Posed {
     fn pictured(&self) -> Scenario {
         let edit = match self.terms {
             // The timing diagram shades the moments at which a fault does harm.
-            Terms { budget: Some(_), .. } => Some(Edit::written(key::PICTURE, "stage")),
+            Terms { budget: Some(_), .. } => Some(Edit::set(setting::PICTURE, DiagramKind::Stage)),
             // The rows of the racks list the nodes to stop.
             Terms { stops: 1.., .. } if self.scenario.shows(Pane::Ring) => {
-                Some(Edit::written(key::SHOW, "ring"))
+                Some(Edit::set(setting::SHOW, Show::RING))
             }
             _ => None,
         };

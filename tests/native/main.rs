@@ -28,6 +28,7 @@ mod named_keys;
 mod names;
 mod notation;
 mod papers;
+mod parts;
 mod placement;
 mod plots;
 mod presets;

@@ -1,7 +1,7 @@
 //! Every address and text in `tests/stored/` opens without a problem, with the cluster, settings and events that it was recorded
 //! with. `tests/stored/README.md` describes the files.
 
-use quorate_model::scenario::{SETTINGS, Scenario, parse};
+use quorate_model::scenario::{SETTINGS, Scenario, key, parse};
 use quorate_notation::notation::from_text;
 use std::{collections::BTreeMap, env, fmt::Write, fs};
 
@@ -19,6 +19,8 @@ fn values_of(scenario: &Scenario) -> Values {
             values.insert([setting.key, variant].concat(), setting.write(scenario, variant));
         }
     }
+    // The records have the followed key, whether or not it was chosen.
+    values.insert(key::PICK.into(), scenario.pick().escaped());
     values
 }
 

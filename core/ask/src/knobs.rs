@@ -4,7 +4,7 @@ use crate::Symptom;
 use alloc::{string::String, vec, vec::Vec};
 use quorate_model::{
     real_systems::{SystemConfig, refusal},
-    scenario::{Edit, Family, Rule, SETTINGS, Scenario, key},
+    scenario::{Edit, Family, Replicas, Rule, SETTINGS, Scenario, key, setting},
     search::rule_values,
     util::OrderBy,
 };
@@ -52,10 +52,10 @@ impl Knob {
             Knob::Nodes(count) => {
                 let has_site_per_node =
                     setup.now().dcs().len() == setup.now().nodes().len() && setup.now().dcs().len() > 1;
-                let sites = has_site_per_node.then(|| Edit::written(key::DCS, count));
-                [Edit::written(key::NODES, count)].into_iter().chain(sites).collect()
+                let sites = has_site_per_node.then(|| Edit::set(setting::DCS, *count as u32));
+                [Edit::set(setting::NODES, *count as u32)].into_iter().chain(sites).collect()
             }
-            Knob::Copies(count) => vec![Edit::written(key::RF, count)],
+            Knob::Copies(count) => vec![Edit::set(setting::RF, Replicas::Each(*count as u32))],
         };
         Some(setup.with_edits(&edits).ok()?.without_earlier_cluster())
     }

@@ -6,7 +6,7 @@ use alloc::{
     vec::Vec,
 };
 use quorate_model::{
-    scenario::{Edit, RequestOptions, Scenario, ScriptLine, Text, Verb, key},
+    scenario::{Edit, RequestOptions, Scenario, ScriptLine, Text, Verb, setting},
     sim::Peer,
     trace::{Actor, OpAt, OpKind, Operation, Trace},
     util::{ClientId, NodeId, OrderBy},
@@ -69,7 +69,7 @@ impl Script {
     pub(crate) fn scenario(&self, setup: &Scenario) -> Option<Scenario> {
         let mut lines: Vec<ScriptLine> = self.steps.iter().map(|step| step.line.clone()).collect();
         lines.order_by_key(|line| line.at_ns);
-        let until = Edit::written(key::UNTIL, self.until_ns.div_ceil(MS).to_string() + "ms");
+        let until = Edit::set(setting::UNTIL, self.until_ns.next_multiple_of(MS));
         let mut edits = self.settings.iter().map(|(key, value)| Edit::written(key, value)).chain([until]);
         edits.try_fold(setup.with_script(lines), |scenario, edit| scenario.with_edit(&edit).ok())
     }

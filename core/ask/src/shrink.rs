@@ -7,7 +7,7 @@ use crate::{
 };
 use alloc::{boxed::Box, format, string::String, vec::Vec};
 use quorate_model::{
-    scenario::{Edit, Scenario, Text, Verb, key},
+    scenario::{Edit, Scenario, Text, Verb, key, setting},
     util::{Pace, Task},
 };
 
@@ -138,7 +138,7 @@ impl Shrinker<'_> {
             edits.push(Edit::written(key::EXPECT, expected));
         } else if self.symptom != Symptom::Overwritten || played.merges().is_none() {
             let line = lines.iter().position(|line| is_sent_by(line, trace.operation(request), trace))?;
-            edits.push(Edit::written(key::FOLLOW, line + 1));
+            edits.push(Edit::set(setting::FOLLOW, Some((line + 1) as u32)));
         }
         if self.script.settings.iter().any(|(key, _)| *key == key::GRACE) {
             edits.push(Edit::written(key::SAY, caption(SHORTENED)));

@@ -3,7 +3,7 @@
 use crate::Measure;
 use quorate_model::{
     results::{Engines, Racks, Run},
-    scenario::{Edit, Scenario, SchemeKind, key},
+    scenario::{Edit, Scenario, SchemeKind, Show, setting},
     trace::{Outcome, Trace},
     util::{Count, Share},
 };
@@ -14,7 +14,7 @@ const PPM: u32 = 1_000_000;
 pub(crate) fn placed(design: &Scenario) -> Run {
     Run::with(
         Engines::RACKS,
-        design.with_edit(&Edit::written(key::SHOW, "racks")).unwrap_or_else(|_| design.clone()),
+        design.with_edit(&Edit::set(setting::SHOW, Show::RACKS)).unwrap_or_else(|_| design.clone()),
     )
 }
 

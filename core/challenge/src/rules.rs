@@ -4,7 +4,7 @@ use crate::{Patch, Terms};
 use alloc::{string::String, vec::Vec};
 use quorate_model::{
     challenge::{Breach, differing},
-    scenario::{Cluster, Edit, Fields, SETTINGS, Scenario, ScriptLine, key},
+    scenario::{Cluster, Edit, Fields, SETTINGS, Scenario, ScriptLine, key, setting},
     util::distinct,
 };
 
@@ -73,8 +73,8 @@ pub struct Challenge {
 
 /// A challenge as its author posed it, without the player's moves. Any other scenario stays as it is.
 pub fn start_of(scenario: &Scenario) -> Scenario {
-    let patch =
-        Some(scenario).filter(|it| it.is_challenge()).and_then(|it| Patch::read(&it.setting(key::START)));
+    let start = if scenario.is_challenge() { scenario.get(setting::START) } else { None };
+    let patch = start.and_then(|start| Patch::read(&start));
     let Some(Patch(Fields(earlier))) = patch else { return scenario.clone() };
     let mut fields = Fields::of(scenario);
     fields.take(key::START);

@@ -4,8 +4,12 @@
 use super::{ENTRIES, entry};
 use crate::view::{Entry, Group};
 use quorate_model::{
+    protocol::leaderless::Conflict,
     results::{Engines, Run},
-    scenario::{Edit, Pane, PlacementKind, Replication, Scenario, SchemeKind, key},
+    scenario::{
+        DiagramKind, Edit, Key, KeyPicture, Load, Pane, PlacementKind, Replicas, Replication, Scenario,
+        SchemeKind, Show, key, setting,
+    },
     util::Named,
 };
 
@@ -105,14 +109,19 @@ impl Kind {
         let can_show = |next: &Scenario| {
             next.shows(self.pane) && (self.entry().check)(&Run::with(Engines::NONE, next.clone())).is_ok()
         };
-        let shown = set(scenario.clone(), "show", self.pane.id());
-        let shown = if shown.is_drawn_as_architecture() { set(shown, key::PICTURE, "auto") } else { shown };
+        let shown = set(scenario.clone(), setting::SHOW, Show::only(self.pane));
+        let shown = if shown.is_drawn_as_architecture() {
+            set(shown, setting::PICTURE, DiagramKind::Auto)
+        } else {
+            shown
+        };
         let is_unplaced =
             shown.now().scheme() == SchemeKind::Ring && shown.now().placement() == PlacementKind::Walk;
         let layout = shown.system_layout().into_iter().filter(|_| is_unplaced && self.pane == Pane::Racks);
-        let shown = layout.fold(shown, |next, (key, value)| set(next, key, &value));
+        let shown = layout.fold(shown, |next, (key, value)| write(next, key, &value));
         // Whoever asks for the ring or the racks wants to see them.
-        let shown = if shown.is_drawn_as_keys() { set(shown, "keyview", "off") } else { shown };
+        let shown =
+            if shown.is_drawn_as_keys() { set(shown, setting::KEYVIEW, KeyPicture::Off) } else { shown };
         let is_about_cluster = matches!(self.pane, Pane::Ring | Pane::Racks | Pane::Quorum | Pane::Stale);
         let next = match self.replication {
             Some(replication) => self.replicated(shown, replication),
@@ -122,7 +131,7 @@ impl Kind {
                 return Some(shown);
             }
             None if self.pane == Pane::Ring => {
-                set(set(shown, "assign", "none"), "scheme", SchemeKind::Ring.id())
+                set(write(shown, key::ASSIGN, "none"), setting::SCHEME, SchemeKind::Ring)
             }
             None if is_about_cluster => with_possible_quorums(shown),
             None => self.with_story(&shown),
@@ -143,7 +152,7 @@ impl Kind {
                     ("witnesses", "none"),
                     ("repl", replication.id()),
                 ];
-                fields.into_iter().fold(scenario, |next, (key, value)| set(next, key, value))
+                fields.into_iter().fold(scenario, |next, (key, value)| write(next, key, value))
             }
             _ => scenario,
         };
@@ -170,24 +179,24 @@ impl Kind {
                 || is_too_short(key)
                 || new.has_elections && [key::FIRST, key::BEAT].contains(key)
         });
-        let mut next = borrowed.fold(scenario.clone(), |next, key| set(next, key, &start.setting(key)));
+        let mut next = borrowed.fold(scenario.clone(), |next, key| write(next, key, &start.setting(key)));
         if scenario.modes()[0].system.is_some() {
-            next = set(next, "sys", "none");
+            next = write(next, key::SYS, "none");
         }
         for (key, value) in [("modes", "1"), ("rival", "off"), ("repl", replication.id()), ("at", "end")] {
-            next = set(next, key, value);
+            next = write(next, key, value);
         }
         if !new.has_timeline() {
-            next = set(next, "load", "none");
+            next = set(next, setting::LOAD, Load::None);
         }
         if new.has_leader_per_dc && next.now().dcs().len() == 1 {
             let count = next.now().nodes().len().max(2).to_string();
             next = [("nodes", count.as_str()), ("racks", "1"), ("dcs", "2")]
                 .into_iter()
-                .fold(next, |next, (key, value)| set(next, key, value));
+                .fold(next, |next, (key, value)| write(next, key, value));
         }
         if !new.has_leader && next.modes()[0].quorum.conflict.needs_leaders() {
-            next = set(next, "conflict", "lww");
+            next = set(next, setting::CONFLICT, Conflict::Lww);
         }
         with_possible_quorums(next)
     }
@@ -214,7 +223,7 @@ impl Kind {
                     || !variant.is_empty()
                     || [key::AT, key::UNTIL].contains(&setting.key);
                 if is_chosen && !value.is_empty() && value != next.setting(&key) {
-                    next = set(next, &key, &value);
+                    next = write(next, &key, &value);
                 }
             }
         }
@@ -223,20 +232,24 @@ impl Kind {
 }
 
 /// A setting that can't be made is left as it is. The view's check decides whether that matters.
-fn set(scenario: Scenario, key: &str, value: &str) -> Scenario {
+fn write(scenario: Scenario, key: &str, value: &str) -> Scenario {
     scenario.with_edit(&Edit::written(key, value)).unwrap_or(scenario)
+}
+
+fn set<T>(scenario: Scenario, key: Key<T>, value: T) -> Scenario {
+    scenario.with_edit(&Edit::set(key, value)).unwrap_or(scenario)
 }
 
 /// Lowers the number of copies to that of the nodes, and W and R to that of the copies.
 fn with_possible_quorums(mut scenario: Scenario) -> Scenario {
     let nodes = scenario.now().nodes().len() as u32;
     if scenario.now().replicas() > nodes {
-        scenario = set(scenario, "rf", &nodes.to_string());
+        scenario = set(scenario, setting::RF, Replicas::Each(nodes));
     }
     let (copies, rules) = (scenario.now().total_copies(), &scenario.modes()[0].quorum);
     let too_large = [("w", rules.w), ("r", rules.r)].into_iter().filter(|(_, size)| *size > copies);
     too_large
         .collect::<Vec<_>>()
         .into_iter()
-        .fold(scenario, |next, (key, _)| set(next, key, &copies.to_string()))
+        .fold(scenario, |next, (key, _)| write(next, key, &copies.to_string()))
 }

@@ -3,7 +3,7 @@
 use super::{Budget, Challenge, Foul, Terms, brief, faults};
 use crate::{grip::Move, picture::Part, target::Target, view::Choice};
 use quorate_model::{
-    scenario::{DiagramKind, Edit, Scenario, key},
+    scenario::{DiagramKind, Edit, Scenario, key, setting},
     search::FailureKind,
     util::Unit,
 };
@@ -44,7 +44,7 @@ fn ruled(challenge: &Challenge, before: &Scenario, after: &Scenario) -> Result<S
     if challenge.allowed(before).is_err() {
         answer = challenge.design(&challenge.options(&answer), &answer)?;
     }
-    let at_end = after.with_edit(&Edit::written(key::AT, "end"));
+    let at_end = after.with_edit(&Edit::set(setting::AT, None));
     Ok(challenge.posed(challenge.allowed(&answer)?, at_end.as_ref().unwrap_or(after)))
 }
 

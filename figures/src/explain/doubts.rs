@@ -7,7 +7,7 @@ use crate::{
     view::{Cause, Choice, Explanation, WhatIf},
 };
 use quorate_model::{
-    scenario::{Edit, key},
+    scenario::{Edit, setting},
     util::Pace,
 };
 
@@ -17,7 +17,7 @@ impl Words<'_> {
         let lanes = 0..(observer.lanes)(self.scenario);
         let unfinished = lanes.filter_map(|lane| causes::cut_short(observer, self.scenario, lane));
         if let Some(it) = unfinished.max_by_key(|it| it.until_ns) {
-            let edit = Edit::written(key::UNTIL, format!("{}ns", it.until_ns));
+            let edit = Edit::set(setting::UNTIL, it.until_ns);
             let result =
                 format!("This run ends in the middle of {}, so it can’t tell how that ends.", under_way(it));
             self.offer(explanation, Choice::new(format!("Run for {}", span(it.until_ns)), [edit]), result);

@@ -9,7 +9,7 @@ use crate::{
     text::{choice_label, instant, setting_value},
 };
 use quorate_model::{
-    scenario::{Control, Verb, key},
+    scenario::{Control, Load, Verb, key, setting},
     sim::{Ends, Peer},
     util::{NodeId, Unit},
 };
@@ -26,7 +26,9 @@ impl Words<'_> {
             SuspectKind::Drift(id) => format!("{}’s drifting clock", node(*id)),
             SuspectKind::Disk(id) => format!("the latency of {}’s disk", node(*id)),
             SuspectKind::Down(unit) => format!("the outage of {}", self.unit(*unit)),
-            SuspectKind::Fault(key::LOAD, _) if self.scenario.setting(key::LOAD).starts_with("celebrity") => {
+            SuspectKind::Fault(key::LOAD, _)
+                if matches!(self.scenario.get(setting::LOAD), Load::Celebrity(_)) =>
+            {
                 "the hot key".into()
             }
             SuspectKind::Fault(key, _) => fault(key).map_or_else(|| self.setting(key), String::from),

@@ -38,7 +38,7 @@ use crate::{
 use quorate_model::{
     real_systems::Footing,
     results::Runner,
-    scenario::{DiagramKind, Pane, Scenario, Theme, key},
+    scenario::{DiagramKind, Pane, Scenario, Theme},
 };
 
 const MARGIN: f64 = 20.0;
@@ -152,9 +152,9 @@ impl Options {
 
     /// A still picture of the view, unless the scenario asks for the story or the stage.
     pub fn of(scenario: &Scenario) -> Self {
-        let form = match &*scenario.setting(key::PICTURE) {
-            "story" => Form::Story,
-            "stage" => Form::STAGE,
+        let form = match scenario.view().diagram {
+            DiagramKind::Story => Form::Story,
+            DiagramKind::Stage => Form::STAGE,
             _ => Form::View,
         };
         Options::in_form(scenario, form)

@@ -11,7 +11,9 @@ use crate::{
     view::Choice,
 };
 use quorate_model::{
-    scenario::{self, Edit, LinkRule, PlacementKind, Scenario, ScriptLine, Text, Verb, Vocabulary, key},
+    scenario::{
+        self, Edit, LinkRule, PlacementKind, Scenario, ScriptLine, Text, Verb, Vocabulary, key, setting,
+    },
     sim::Peer,
     storage::conflict::Conflict,
     util::{Named, Unit},
@@ -117,7 +119,7 @@ pub static ALL: &[Control] = &[
         name: "seed",
         widget: |moment, _| {
             let seed = moment.now.scenario().now().seed().wrapping_add(1);
-            Some(Widget::Button(Choice::new("Try other random numbers", [Edit::written(key::SEED, seed)])))
+            Some(Widget::Button(Choice::new("Try other random numbers", [Edit::set(setting::SEED, seed)])))
         },
     },
     Control { name: "play", widget: |moment, _| Some(player(moment)) },
@@ -434,7 +436,7 @@ fn player(moment: &Moment<'_>) -> Widget {
     let until_ns = moment.now.scenario().experiment().until_ns();
     let at_ns = moment.now.scenario().moment_ns();
     let step = |step: u64| match until_ns * step / STEPS {
-        _ if step == STEPS => Choice::new(span(until_ns), [Edit::written(key::AT, "end")]),
+        _ if step == STEPS => Choice::new(span(until_ns), [Edit::set(setting::AT, None)]),
         at_ns => Choice::go_to(span(at_ns), at_ns),
     };
     let chosen = (at_ns.saturating_mul(STEPS) / until_ns.max(1)).min(STEPS) as usize;
@@ -469,7 +471,10 @@ fn keep_modes(start: &Scenario, modes: &[usize]) -> Vec<Edit> {
             Edit::written(&format!("{}{number}", setting.key), setting.write(start, &mode))
         })
     };
-    [Edit::written(key::MODES, modes.len())].into_iter().chain((1..).zip(modes).flat_map(copy_mode)).collect()
+    [Edit::set(setting::MODES, modes.len() as u32)]
+        .into_iter()
+        .chain((1..).zip(modes).flat_map(copy_mode))
+        .collect()
 }
 
 /// A control for the time of a scripted event. `verbs` are in address syntax. If several events match, the last is used.

@@ -9,7 +9,7 @@ use super::{
     words,
 };
 use crate::{Shared, catalog, picture::Element, view::Results};
-use quorate_model::scenario::{Edit, Scenario, key};
+use quorate_model::scenario::{Edit, Scenario, setting};
 
 /// The name of the picture that lessons draw for a ring by default.
 const KEYS: &str = "keys";
@@ -23,7 +23,7 @@ pub struct Embedded {
 /// True unless a reader has changed more than the key to follow, the instant and the sight.
 pub fn is_unchanged(now: &Scenario, start: &Scenario) -> bool {
     let at_end = |scenario: &Scenario| {
-        scenario.with_edit(&Edit::written(key::AT, "end")).unwrap_or_else(|_| scenario.clone())
+        scenario.with_edit(&Edit::set(setting::AT, None)).unwrap_or_else(|_| scenario.clone())
     };
     is_same_but_key(&at_end(&now.without_sight()), &at_end(&start.without_sight()))
 }

@@ -17,7 +17,7 @@ use crate::{
 };
 use quorate_model::{
     queries::scatter::slow_share,
-    scenario::{Edit, Pane, QueryOptions, key},
+    scenario::{Edit, Pane, QueryOptions, setting},
 };
 
 /// Placeholders about load take their values from the end of the run.
@@ -113,8 +113,11 @@ fn options(scene: &Scene) -> Option<&QueryOptions> {
 
 /// A button that removes the figure's cures, or restores them.
 pub(super) fn cure(moment: &Moment<'_>) -> Option<Widget> {
-    let (start, now) = (moment.start.setting(key::CURES), moment.now.scenario().setting(key::CURES));
-    let (label, cures) =
-        if now == start { ("Undo the change", "none") } else { ("Make the change", &*start) };
-    (start != "none").then(|| Widget::Button(Choice::new(label, [Edit::written(key::CURES, cures)])))
+    let start = moment.start.get(setting::CURES);
+    if start.is_empty() {
+        return None;
+    }
+    let is_cured = moment.now.scenario().get(setting::CURES) == start;
+    let (label, cures) = if is_cured { ("Undo the change", Vec::new()) } else { ("Make the change", start) };
+    Some(Widget::Button(Choice::new(label, [Edit::set(setting::CURES, cures)])))
 }

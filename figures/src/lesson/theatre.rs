@@ -14,7 +14,7 @@ use crate::{
     timeline::Telling,
     view::Choice,
 };
-use quorate_model::scenario::{Edit, Scenario, key};
+use quorate_model::scenario::{Edit, Scenario, setting};
 use std::rc::Rc;
 
 /// The name of this picture in a figure's block.
@@ -222,13 +222,8 @@ impl Show {
     fn edits(&self, choice: &Choice, scenario: &Scenario) -> Vec<Edit> {
         let end_ns =
             (self.stage.press_ns(self.playhead) + AFTER_PRESS_NS).next_multiple_of(AFTER_PRESS_NS / 10);
-        let longer = (end_ns > scenario.experiment().until_ns())
-            .then(|| Edit::written(key::UNTIL, format!("{end_ns}ns")));
-        longer
-            .into_iter()
-            .chain([Edit::written(key::AT, "end")])
-            .chain(choice.edits.iter().cloned())
-            .collect()
+        let longer = (end_ns > scenario.experiment().until_ns()).then(|| Edit::set(setting::UNTIL, end_ns));
+        longer.into_iter().chain([Edit::set(setting::AT, None)]).chain(choice.edits.iter().cloned()).collect()
     }
 }
 

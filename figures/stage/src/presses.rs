@@ -12,7 +12,7 @@ use quorate_kit::{
 };
 use quorate_model::{
     protocol::leader_follower::Reads,
-    scenario::{Edit, Load, RequestOptions, Scenario, ScriptLine, Text, Verb, key},
+    scenario::{Edit, Load, RequestOptions, Scenario, ScriptLine, Text, Verb, setting},
     sim::Peer,
     trace::{Actor, ActorAt, Arrival, Message, OpAt, OpKind, Topic},
     util::{ClientId, NodeId, PartitionId, Unit, limit},
@@ -247,7 +247,9 @@ impl Press<'_> {
                 let [(_, write), (_, read)] =
                     self.requests(RequestOptions { coordinator: Some(node), ..options })?;
                 let mut choice = self.choice(&member.name, if is_read { read } else { write });
-                choice.edits.splice(0..0, (is_read && frees_reads).then(|| Edit::written(key::READS, "any")));
+                choice
+                    .edits
+                    .splice(0..0, (is_read && frees_reads).then(|| Edit::set(setting::READS, Reads::Any)));
                 Some(choice)
             };
             self.stage.cast.members.iter().filter(|member| member.pile == 0).filter_map(via).collect()

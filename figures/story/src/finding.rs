@@ -2,9 +2,10 @@
 
 use crate::names::{Names, opening};
 use quorate_kit::text::{instant, several, span};
-use quorate_model::scenario::key;
+use quorate_model::scenario::setting;
 use quorate_model::{
     consistency::{Guarantee, LossReason},
+    protocol::leaderless::Conflict,
     protocol::multi_leader::Clock,
     trace::{ActorAt, OpAt, Standing, StorageKind, StoreReason},
 };
@@ -182,12 +183,12 @@ fn clocks(story: &Story, winner: OpAt, loser: OpAt) -> Option<([i64; 2], bool)> 
     let clock_us =
         |op| versions.iter().find(|(_, version)| version.op == op).map(|(_, version)| version.clock_us);
     let (later, earlier) =
-        clock_us(winner).zip(clock_us(loser)).filter(|_| scenario.setting(key::CONFLICT) == "lww")?;
+        clock_us(winner).zip(clock_us(loser)).filter(|_| scenario.get(setting::CONFLICT) == Conflict::Lww)?;
     let counts_edits = scenario.experiment().traits().has_leader_per_dc
         && matches!(scenario.modes()[0].multi.clock, Clock::Edits | Clock::EditsThenTime);
     let is_time = earlier >= 0
         && !counts_edits
-        && ["lamport", "hybrid", "none"].iter().all(|clock| scenario.setting(key::CLOCK) != *clock);
+        && !matches!(scenario.get(setting::CLOCK), Clock::Lamport | Clock::Hybrid);
     Some(([later, earlier], is_time))
 }
 

@@ -12,7 +12,7 @@ use quorate_model::{
     },
     quorum::Level,
     real_systems::SystemSetting,
-    scenario::{Mode, key},
+    scenario::{Mode, setting},
     storage::conflict::Conflict,
     trace::{
         EventKind, OpAt, StorageKind,
@@ -233,7 +233,7 @@ impl Rule {
         if self == Rule::Minimum
             && let Some(chosen) = &mode.system
             && let Some(minimum) = chosen.settings().find(|it| it.key == "mir")
-            && chosen.get(minimum.key) == story.scenario.setting(key::ISR)
+            && chosen.get(minimum.key).parse() == Ok(story.scenario.get(setting::ISR))
         {
             return Some([Rule::Waiting.in_force(story)?, vec![own(minimum)?]].concat());
         }

@@ -143,6 +143,8 @@ const SETTINGS: &[(&str, &str)] = &[
     ("timer", r"T(\.T)?"),
     ("learners", "none|n[0-9](_n[0-9]){0,3}"),
     ("first", "none|n[0-9]"),
+    ("first-group", "none|[a-c]"),
+    ("pick", "none|[a-c]"),
     ("ahead", "T"),
     ("pause", "T"),
     ("cases", "[0-4]"),

@@ -7,7 +7,7 @@ use quorate_figures::{
 };
 use quorate_model::{
     results::Run,
-    scenario::{Edit, Text, key},
+    scenario::{Edit, Text, setting},
 };
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -52,7 +52,7 @@ pub(crate) fn Follow(FollowProps { run, dispatch, is_brief }: &FollowProps) -> H
             match Text::new(&typed) {
                 Ok(key) => {
                     fault.set(None);
-                    dispatch.emit(Action::Edit(Edit::written(key::PICK, key.escaped())));
+                    dispatch.emit(Action::Edit(Edit::set(setting::PICK, Some(key.clone()))));
                 }
                 Err(error) => fault.set(Some(format!("This key {error}."))),
             }

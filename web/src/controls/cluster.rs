@@ -10,7 +10,7 @@ use quorate_figures::text::short;
 use quorate_model::{
     quorum::Level,
     real_systems::placement::{self, PlacementModel},
-    scenario::{Cluster, Edit, PlacementKind, Replicas, SchemeKind, key},
+    scenario::{Cluster, Edit, PlacementKind, Replicas, SchemeKind, key, setting},
     util::{DcId, Named, Unit},
 };
 use yew::prelude::*;
@@ -34,7 +34,7 @@ pub(super) fn level(panel: &Panel<'_>) -> Html {
     let radio = |level: Level| {
         let label = level.label();
         let onchange =
-            panel.dispatch.reform(move |_: Event| Action::Edit(Edit::written(key::LEVEL, level.id())));
+            panel.dispatch.reform(move |_: Event| Action::Edit(Edit::set(setting::LEVEL, (level, None))));
         html! { <label class="radio"><input type="radio" name="level" value={label} checked={scenario.level() == level} {onchange} />{ label }</label> }
     };
     let others = other_levels(&scenario.now().dcs());
@@ -98,7 +98,7 @@ pub(super) fn placement(panel: &Panel<'_>) -> Html {
     let draw_again = (now.placement().draws() && !is_table).then(|| {
         let onclick = panel
             .dispatch
-            .reform(|_: MouseEvent| Action::Edit(Edit::written(key::SEED, browser::fresh_seed())));
+            .reform(|_: MouseEvent| Action::Edit(Edit::set(setting::SEED, browser::fresh_seed())));
         button("lots", "", "Place again".into(), false, onclick)
     });
     let content = html! {
@@ -137,7 +137,7 @@ pub(super) fn replicas(panel: &Panel<'_>) -> Html {
     // No maximum here: an edit beyond the limit is rejected with a message that says what is allowed.
     let any = |least| (least, u64::MAX);
     if !now.placement().counts_per_dc() || (dcs.len() < 2 && matches!(now.copies(), Replicas::Each(_))) {
-        let edit = |count| Edit::written(key::RF, count);
+        let edit = |count| Edit::set(setting::RF, Replicas::Each(count as u32));
         return stepper(panel, ("copies", "Copies of each key"), now.replicas().into(), any(1), edit);
     }
     let in_dc = |dc: &DcId| {

@@ -3,7 +3,7 @@
 use super::{Panel, labelled};
 use crate::components::form_elements::button;
 use quorate_figures::{racks::text::power_act, text::short};
-use quorate_model::scenario::{Edit, key, next_name};
+use quorate_model::scenario::{Edit, next_name, setting};
 use yew::prelude::*;
 
 /// Buttons that add a node or remove the last one.
@@ -40,7 +40,7 @@ pub(super) fn power(panel: &Panel<'_>) -> Html {
     let content = html! {
         <>
             { button("power", "primary", label, false, panel.on_click(edit)) }
-            { button("all-on", "", "Bring all back".into(), is_on, panel.on_click(Edit::written(key::DOWN, "none"))) }
+            { button("all-on", "", "Bring all back".into(), is_on, panel.on_click(Edit::set(setting::DOWN, Vec::new()))) }
         </>
     };
     labelled("power", "Failures", content)

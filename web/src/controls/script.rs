@@ -11,7 +11,7 @@ use crate::{
 };
 use quorate_figures::text::{read_round_trips, round_trips};
 use quorate_model::{
-    scenario::{Control, Edit, LinkRule, Pane, Setting, key},
+    scenario::{Control, Edit, LinkRule, Pane, Setting, key, setting},
     sim::{Latency, Peer},
 };
 use yew::prelude::*;
@@ -85,7 +85,7 @@ pub(super) fn modes(panel: &Panel<'_>) -> Html {
 pub(super) fn seed(panel: &Panel<'_>) -> Html {
     let onchange = panel.on_value(|seed| Some(Edit::written(key::SEED, seed.trim())));
     let shuffle =
-        panel.dispatch.reform(|_: MouseEvent| Action::Edit(Edit::written(key::SEED, browser::fresh_seed())));
+        panel.dispatch.reform(|_: MouseEvent| Action::Edit(Edit::set(setting::SEED, browser::fresh_seed())));
     let content = html! {
         <>
             <input type="text" inputmode="numeric" name="seed" aria-label="Random seed" value={panel.scenario().now().seed().to_string()} {onchange} />

@@ -14,10 +14,7 @@ use quorate_figures::{
     catalog::Kind,
     view::{Comparing, Group},
 };
-use quorate_model::{
-    scenario::{DiagramKind, Edit, Scenario, key},
-    util::Named,
-};
+use quorate_model::scenario::{DiagramKind, Edit, Scenario, setting};
 use yew::prelude::*;
 
 /// The value of the last option in each menu.
@@ -86,7 +83,7 @@ impl SentenceProps {
 fn staying_on_stage(scenario: &Scenario, mut edits: Vec<Edit>) -> Vec<Edit> {
     let is_on_stage = |scenario: &Scenario| scenario.diagram(true) == DiagramKind::Stage;
     if is_on_stage(scenario) && scenario.with_edits(&edits).is_ok_and(|next| !is_on_stage(&next)) {
-        edits.push(Edit::written(key::PICTURE, DiagramKind::Stage.id()));
+        edits.push(Edit::set(setting::PICTURE, DiagramKind::Stage));
     }
     edits
 }

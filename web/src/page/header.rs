@@ -13,10 +13,7 @@ use crate::{
 };
 use gloo_timers::callback::Timeout;
 use quorate_figures::Shared;
-use quorate_model::{
-    scenario::{Edit, Theme, key},
-    util::Named,
-};
+use quorate_model::scenario::{Edit, Theme, setting};
 use std::cell::RefCell;
 use yew::prelude::*;
 
@@ -95,7 +92,7 @@ fn menu(state: &State, dispatch: &Dispatch, on_tab: &Callback<Option<Tab>>, clos
         button(name, "", label.into(), is_disabled, onclick)
     };
     // `www/site.js` switches the theme. A theme in the address would override the reader's new choice.
-    let forget_theme = dispatch.reform(|()| Action::Edit(Edit::written(key::THEME, Theme::Auto.id())));
+    let forget_theme = dispatch.reform(|()| Action::Edit(Edit::set(setting::THEME, Theme::Auto)));
     html! {
         <>
             { pages() }

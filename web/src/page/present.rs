@@ -6,7 +6,7 @@ use crate::{
     state::{Action, State},
 };
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use quorate_model::scenario::{Edit, TextSize, key};
+use quorate_model::scenario::{Edit, TextSize, setting};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -23,7 +23,7 @@ pub(super) fn use_present(state: &State, dispatch: &Dispatch) -> (bool, Callback
         choose.set(is_on);
         browser::set_query(if is_on { QUERY } else { "" });
         if *is_large {
-            dispatch.emit(Action::Edit(Edit::written(key::TEXT, "normal")));
+            dispatch.emit(Action::Edit(Edit::set(setting::TEXT, TextSize::Normal)));
         }
     });
     use_effect_with((is_on, set.clone()), move |(is_on, set)| {

@@ -9,7 +9,7 @@ use quorate_model::{
     results::{Engines, Run},
     scenario::{
         Attachment, Edit, Keys, Pane, Parsed, PlacementKind, Problem, Scenario, SchemeKind, Show, Sight,
-        Vocabulary, key,
+        Vocabulary, key, setting,
     },
     util::{Pace, at_once},
     workload::UserKeys,
@@ -453,7 +453,7 @@ impl State {
     fn show(&mut self, show: Show) {
         let mut views = ENTRIES.into_iter().filter(|view| show.has(view.pane));
         let Some(view) = views.find(|view| !self.can_show(view)) else {
-            return self.edits(&[Edit::written(key::SHOW, show.words())]);
+            return self.edits(&[Edit::set(setting::SHOW, show)]);
         };
         self.open_instead(view.example, view.title);
     }
@@ -474,8 +474,8 @@ impl State {
     /// Moves to an instant. The end of the run is the default, so it is left out of the address.
     fn seek(&mut self, at_ns: Option<u64>) {
         let until_ns = self.scenario().experiment().until_ns();
-        let at = at_ns.filter(|at_ns| *at_ns < until_ns).map_or("end".into(), |at_ns| format!("{at_ns}ns"));
-        if let Ok(scenario) = self.scenario().with_edit(&Edit::written(key::AT, at)) {
+        let at_ns = at_ns.filter(|at_ns| *at_ns < until_ns);
+        if let Ok(scenario) = self.scenario().with_edit(&Edit::set(setting::AT, at_ns)) {
             self.set_run(scenario);
         }
     }
@@ -688,7 +688,7 @@ fn arrived(scenario: Scenario, address: &str) -> (Scenario, bool) {
 
 /// Copies the settings named in `keys` from one scenario to another.
 fn with(keys: &[&str], from: &Scenario, to: Scenario) -> Scenario {
-    keys.iter().fold(to, |to, key| to.with_edit(&Edit::written(key, from.setting(key))).unwrap_or(to))
+    keys.iter().fold(to, |to, key| to.with_edit(&Edit::copy(key, from)).unwrap_or(to))
 }
 
 /// True if two scenarios are the same, apart from the instant, the sight and the display settings.
@@ -698,7 +698,7 @@ fn is_same_cluster(one: &Scenario, other: &Scenario) -> bool {
 
 /// Moves a scenario to the end of its run, so that comparisons ignore the instant shown.
 fn at_end(scenario: &Scenario) -> Option<Scenario> {
-    scenario.with_edit(&Edit::written(key::AT, "end")).ok()
+    scenario.with_edit(&Edit::set(setting::AT, None)).ok()
 }
 
 #[cfg(test)]

@@ -17,7 +17,7 @@ use quorate_figures::{
 };
 use quorate_model::{
     results::Run,
-    scenario::{Edit, Pane, Scenario, key},
+    scenario::{DiagramKind, Edit, Pane, Scenario, setting},
     util::{Pace, Task},
 };
 use std::{
@@ -61,9 +61,9 @@ pub(crate) fn use_explanation(state: &State) -> Explained {
             && !state.scenario().is_challenge()
     });
     // Neither the instant, nor the picture, nor its sight changes the causes.
-    let plain =
-        state.scenario().without_sight().without_alternative().with_edit(&Edit::written(key::AT, "end")).ok();
-    let question = view.zip(plain.map(|it| it.with_edit(&Edit::written(key::PICTURE, "auto")).unwrap_or(it)));
+    let plain = state.scenario().without_sight().without_alternative();
+    let unchosen = [Edit::set(setting::AT, None), Edit::set(setting::PICTURE, DiagramKind::Auto)];
+    let question = view.zip(plain.with_edits(&unchosen).ok());
     let (run, before) = (state.run().clone(), use_before(state, question.as_ref().map(|(_, it)| it)));
     let answer = use_state(|| None::<(Scenario, Shared<Explanation>)>);
     let set_answer = answer.setter();

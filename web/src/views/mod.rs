@@ -45,7 +45,7 @@ use quorate_figures::{
 };
 use quorate_model::{
     results::Run,
-    scenario::{DiagramKind, Pane, Scenario, Sight, key},
+    scenario::{DiagramKind, Pane, Scenario, Sight},
     util::Named,
 };
 use std::rc::Rc;
@@ -99,7 +99,11 @@ impl ViewProps {
 
     fn diagram(&self) -> DiagramKind {
         let scenario = self.state.scenario();
-        if scenario.setting(key::PICTURE) == "auto" { self.usual_diagram() } else { scenario.diagram(false) }
+        if scenario.view().diagram == DiagramKind::Auto {
+            self.usual_diagram()
+        } else {
+            scenario.diagram(false)
+        }
     }
 
     fn sight(&self) -> &Sight {

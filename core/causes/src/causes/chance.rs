@@ -9,7 +9,7 @@ use super::{
 };
 use alloc::vec::Vec;
 use quorate_model::{
-    scenario::{Edit, Load, Scenario, Verb, key},
+    scenario::{Edit, Load, Scenario, Verb, setting},
     sim::Latency,
 };
 
@@ -32,7 +32,7 @@ fn depends_on_luck(scenario: &Scenario) -> bool {
 async fn with_other_seeds(inquiry: &Inquiry<'_>, replay: &Replay) -> Result<Vec<Replay>, Unknown> {
     let mut all = Vec::new();
     for step in 1..=u64::from(SEEDS) {
-        let seed = Edit::written(key::SEED, replay.scenario.now().seed().wrapping_add(step));
+        let seed = Edit::set(setting::SEED, replay.scenario.now().seed().wrapping_add(step));
         all.push(inquiry.edited(replay, &[seed]).await?.ok_or(Unknown)?);
     }
     Ok(all)

@@ -2,9 +2,9 @@
 //! comes. Our run is one of those that it may take, so this tries a few others.
 
 use super::{Fact, FactKind, Observer, observe::Plays};
-use alloc::{string::ToString, vec::Vec};
+use alloc::vec::Vec;
 use quorate_model::{
-    scenario::{Edit, Scenario, key},
+    scenario::{Edit, Scenario, setting},
     util::Pace,
 };
 
@@ -34,16 +34,16 @@ const MAX_CANDIDATES: usize = 4;
 fn alternatives(scenario: &Scenario) -> Vec<(Chance, Vec<Edit>)> {
     let traits = scenario.experiment().traits();
     if traits.has_elections {
-        let seed = |more| Edit::written(key::SEED, scenario.now().seed().wrapping_add(more));
+        let seed = |more| Edit::set(setting::SEED, scenario.now().seed().wrapping_add(more));
         return (1..=3).map(|more| (Chance::Timers, [seed(more)].into())).collect();
     }
     let followers = if traits.has_failover { scenario.now().nodes().len() - 1 } else { 0 };
-    let ties = || 1..=followers.min(MAX_CANDIDATES);
-    let others = ties().filter(|tie| tie.to_string() != scenario.setting(key::TIE));
-    let candidates = others.map(|tie| (Chance::Candidate, [Edit::written(key::TIE, tie)].into()));
+    let ties = || 1..=followers.min(MAX_CANDIDATES) as u32;
+    let others = ties().filter(|tie| *tie != scenario.get(setting::TIE));
+    let candidates = others.map(|tie| (Chance::Candidate, [Edit::set(setting::TIE, tie)].into()));
     let phases = ties().take(2).flat_map(|tie| {
         PHASES.map(|phase| {
-            (Chance::Timers, [Edit::written(key::TIE, tie), Edit::written(key::PHASE, phase)].into())
+            (Chance::Timers, [Edit::set(setting::TIE, tie), Edit::set(setting::PHASE, phase as u32)].into())
         })
     });
     candidates.chain(phases).collect()

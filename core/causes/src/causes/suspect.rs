@@ -7,9 +7,12 @@ use alloc::{
     vec::Vec,
 };
 use quorate_model::{
-    scenario::{Action, Cure, Edit, Keyspace, LinkRule, PlotLine, Scenario, ScriptLine, Setting, key},
+    scenario::{
+        Action, Cure, Edit, Keyspace, LinkRule, Load, Part, PlotLine, Scenario, ScriptLine, Setting, key,
+        setting,
+    },
     sim::{Latency, Peer},
-    util::{NodeId, OrderBy, Unit},
+    util::{MILLISECOND_NS, NodeId, OrderBy, Unit},
 };
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,9 +49,9 @@ pub enum SuspectKind {
     Plot(usize, PlotLine),
 }
 
-/// Settings that say what is shown or which question is asked, and those whose parts are suspects of their own.
-const NO_SUSPECTS: &str = "show theme text at until then rival whatif picture follow seed modes cases repl commit how sys set \
-    title say labels loose expect names left pick keys kpre kseed file do skew drift down cures";
+/// Settings of the run that choose its subject, and those whose parts are suspects of their own.
+const NO_SUSPECTS: &str = "until seed modes cases repl commit how sys set names left keys kpre kseed file do skew \
+    drift down cures first-group";
 
 /// The suffix that a key of a hot spot has in a lane.
 fn case_suffix(lane: usize) -> String {
@@ -157,8 +160,8 @@ impl Suspect {
                     ("disk", Some(value)) => Edit::set_item(key::DISK, "all", value),
                     _ => Edit::written(key, value),
                 },
-                SuspectKind::Surge => Edit::written(&key::of(key::SURGE, case_suffix(lane)), 0),
-                SuspectKind::Retries => Edit::written(key::RETRY, "0.100ms"),
+                SuspectKind::Surge => Edit::set(setting::SURGE.of_case(lane), 0),
+                SuspectKind::Retries => Edit::set(setting::RETRY, (0, 100 * MILLISECOND_NS)),
                 SuspectKind::Plot(..) => scenario.plot_edit(|lines| remove_from_plot(suspects, lines)),
                 SuspectKind::Cure(..) => {
                     let is_removed = |at| {
@@ -169,14 +172,14 @@ impl Suspect {
                     let cures = scenario.experiment().cases()[lane].cures.iter().enumerate();
                     let left: Vec<_> =
                         cures.filter(|(at, _)| !is_removed(*at)).map(|(_, cure)| *cure).collect();
-                    Edit::written(&key::of(key::CURES, case_suffix(lane)), Cure::words(&left))
+                    Edit::set(setting::CURES.of_case(lane), left)
                 }
             });
         }
         // Removing a line changes the indexes of those after it.
         edits.order_by_key(|edit| if let Edit::RemoveLine(at) = edit { usize::MAX - at } else { 0 });
         // A plot's length follows its lines, and a shorter run would seem to have less trouble.
-        edits.extend(scenario.plot_pane().map(|_| Edit::written(key::UNTIL, scenario.setting(key::UNTIL))));
+        edits.extend(scenario.plot_pane().map(|_| Edit::copy(key::UNTIL, scenario)));
         edits
     }
 }
@@ -257,7 +260,7 @@ fn traffic(scenario: &Scenario, example: &Scenario, lane: usize, add: &mut impl 
     if scenario.experiment().retries() > 0 {
         add(SuspectKind::Retries, example.experiment().retries() == 0);
     }
-    let is_uneven = !["none", "uniform"].contains(&scenario.setting(key::LOAD).as_str());
+    let is_uneven = !matches!(scenario.get(setting::LOAD), Load::None | Load::Uniform);
     if is_uneven && lane == 0 && scenario.preset().is_blank() {
         add(SuspectKind::Fault(key::LOAD, "uniform"), true);
     }
@@ -281,9 +284,7 @@ fn changed_settings(
     }
     // A system that elects its leader brings timeouts and other rules with it. They aren't the reader's changes.
     let brings_rules = scenario.experiment().traits().has_elections && scenario.modes()[0].system.is_some();
-    let choose = || {
-        example.with_edits(&[key::SYS, key::SET].map(|key| Edit::written(key, scenario.setting(key)))).ok()
-    };
+    let choose = || example.with_edits(&[key::SYS, key::SET].map(|key| Edit::copy(key, scenario))).ok();
     let with_system = brings_rules.then(choose).flatten();
     let example = with_system.as_ref().unwrap_or(example);
     let [mode, their_mode] = [scenario, example].map(|it| lane.min(it.modes().len() - 1));
@@ -302,7 +303,8 @@ fn changed_settings(
             let is_list = [key::LINK, key::DISK].contains(&setting.key);
             value.split('_').next().filter(|_| is_list).map_or_else(|| value.clone(), String::from)
         });
-        let is_excluded = NO_SUSPECTS.split(' ').any(|key| key == setting.key)
+        let is_excluded = setting.part() != Part::Setups
+            || NO_SUSPECTS.split(' ').any(|key| key == setting.key)
             || observer.faults.iter().any(|(key, harmless)| *key == setting.key && now != *harmless)
             || setting.is_of_mode() && has_system;
         (now != before && !before.is_empty() && !is_excluded)

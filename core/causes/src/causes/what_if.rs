@@ -151,7 +151,7 @@ pub fn change(scenario: &Scenario, lane: usize, key: &str, value: &str) -> Vec<E
         {
             let changed = alone.with_edit(&Edit::written(key, value)).unwrap_or(alone);
             let whole = scenario.clone().with_setup(lane, &changed, scenario.has_other_cluster(lane));
-            [Edit::written(key::OWN, whole.setting(key::OWN))].into()
+            [Edit::copy(key::OWN, &whole)].into()
         }
         _ => [Edit::written(key, value)].into(),
     }

@@ -6,7 +6,7 @@ use super::{
     trial::{Simulator, faults, with_writes},
 };
 use alloc::vec::Vec;
-use quorate_model::scenario::{Edit, Scenario, key};
+use quorate_model::scenario::{Edit, Scenario, Show, setting};
 
 /// The number of writes before the failure, and again after it.
 const WRITES: u64 = 6;
@@ -31,6 +31,6 @@ impl Simulator<'_> {
         let starts: Vec<u64> = before.chain(after).map(|ns| ns / US * US).collect();
         let timeout_ns = self.scenario.experiment().timeout_ns();
         let run = with_writes(self.scenario, &starts, faults, until_ns, timeout_ns);
-        run.with_edit(&Edit::written(key::SHOW, "time")).unwrap_or(run)
+        run.with_edit(&Edit::set(setting::SHOW, Show::TIME)).unwrap_or(run)
     }
 }

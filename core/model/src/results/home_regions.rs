@@ -2,7 +2,8 @@
 
 use super::Simulation;
 use crate::{
-    scenario::{Edit, Scenario, key},
+    protocol::leaderless::Conflict,
+    scenario::{Edit, Scenario, setting},
     trace::Trace,
 };
 use alloc::{
@@ -55,10 +56,10 @@ impl HomeComparison {
         ];
         let loaded = scenario.with_edits(&settings.map(|(key, value)| Edit::written(key, value))).ok()?;
         let under = |rule| {
-            let mode = loaded.with_edit(&Edit::written(key::CONFLICT, rule)).ok()?.modes()[0].clone();
+            let mode = loaded.with_edit(&Edit::set(setting::CONFLICT, rule)).ok()?.modes()[0].clone();
             cost(Simulation::with_several_leaders(&loaded, mode, None).ok()?.trace())
         };
-        Some(HomeComparison { several_leaders: under("lww")?, one_home: under("home")? })
+        Some(HomeComparison { several_leaders: under(Conflict::Lww)?, one_home: under(Conflict::Home)? })
     }
 }
 

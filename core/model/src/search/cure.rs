@@ -1,8 +1,8 @@
 //! The one search for cures. Many settings make a harm vanish by accident: it only comes later, or fewer requests succeed. The
 //! playground and [`search`](super::search) each say what the harm is, and both put their candidates to these tests.
 
-use crate::scenario::{Edit, Scenario, key};
-use alloc::{format, vec::Vec};
+use crate::scenario::{Edit, Scenario, setting};
+use alloc::vec::Vec;
 
 /// A longer run lasts this much longer at least. That is more than any lease or interval among the values that we try.
 const LONGER_NS: u64 = 5_000_000_000;
@@ -57,7 +57,7 @@ impl<B: Bench> Search<'_, B> {
             return Ok(None);
         }
         let until_ns = changed.experiment().until_ns();
-        let longer = Edit::written(key::UNTIL, format!("{}ns", (4 * until_ns).max(until_ns + LONGER_NS)));
+        let longer = Edit::set(setting::UNTIL, (4 * until_ns).max(until_ns + LONGER_NS));
         for edit in [longer].into_iter().chain(variations) {
             if self.edited(&changed, &[edit]).await?.is_some_and(|run| self.bench.has_harm(&run)) {
                 return Ok(None);

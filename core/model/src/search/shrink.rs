@@ -3,7 +3,7 @@
 
 use super::{Failure, Question, Story, TimedFailure, Timings, trial::Trial};
 use crate::{
-    scenario::{Edit, Verb, key},
+    scenario::{Edit, Verb, setting},
     sim::{Ends, Peer},
     util::{ClientId, OrderBy, Pace},
 };
@@ -101,7 +101,7 @@ impl Draft<'_> {
             .question
             .base
             .with_script(script)
-            .with_edit(&Edit::written(key::CLIENTS, used.len().max(1)))?;
+            .with_edit(&Edit::set(setting::CLIENTS, used.len().max(1) as u32))?;
         let failures = self.failures.iter().map(|timed| {
             Some(TimedFailure { at_ns: timed.at_ns, failure: with_clients(timed.failure.clone(), &renamed)? })
         });

@@ -37,5 +37,5 @@ pub use pace::{Pace, Task, at_once};
 pub use permutation::Permutation;
 pub use point::Point;
 pub use random::Random;
-pub use span::{Nanos, SECOND_NS};
+pub use span::{MILLISECOND_NS, Nanos, SECOND_NS};
 pub use text::{Noun, capital, counted, either, joined, letter_at, opening, shortened};

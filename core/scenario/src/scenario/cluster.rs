@@ -76,6 +76,11 @@ pub enum TokenRule {
     Balanced(u32),
 }
 
+impl TokenRule {
+    /// For three replicas, as in Cassandra's default.
+    pub const BALANCED: TokenRule = TokenRule::Balanced(3);
+}
+
 /// A node that left the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Departure {

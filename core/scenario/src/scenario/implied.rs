@@ -48,7 +48,7 @@ impl Scenario {
         let choice = |settings: &str| Edit::written(&key::of(key::SET, mode + 1), settings);
         let reset = self.with_edit(&choice(&self.setting(&key::of(key::SET, mode + 1))));
         let mut edits: Vec<Edit> = [choice(settings)].into();
-        edits.extend(self.pinned().map(|key| Edit::written(key, self.setting(key))));
+        edits.extend(self.pinned().map(|key| Edit::copy(key, self)));
         edits.extend(reset.map_or_default(|it| it.edits_towards(self)));
         // The new settings may also ask for another cluster than the reader has written.
         let written = Fields::of(self);

@@ -9,7 +9,6 @@ pub use quorate_model::results::{Candidacy, RaftOutage as Outage};
 
 use alloc::{string::String, vec::Vec};
 use core::ops::{Deref, Range};
-use quorate_model::scenario::key;
 use quorate_model::{
     consistency::{self, Guarantee},
     protocol::consensus::{
@@ -98,7 +97,7 @@ impl Elections {
     }
 
     pub fn has_drift(&self) -> bool {
-        self.scenario.setting(key::DRIFT) != "none"
+        self.scenario.experiment().drifts().next().is_some()
     }
 
     pub fn rules(&self) -> Rules {

@@ -10,7 +10,7 @@ use alloc::{rc::Rc, vec::Vec};
 use quorate_model::{
     protocol::consensus::{Campaign, Entry, Event, Payload, ServerId},
     results::{Played, Runner, ServerState, engine},
-    scenario::{Edit, ScriptLine, Text, key},
+    scenario::{Edit, Text, setting},
     trace::{ActorAt, EventKind, Message, Moment, OpAt},
 };
 
@@ -45,8 +45,10 @@ impl Study for Elections {
         let worst = facts::elections::worst_group(self).filter(|group| is_about_leaders && *group != logged);
         let partition = Some(worst.unwrap_or(story.partition)).filter(|group| *group != logged)?;
         let key = trace.texts.get(trace.operations.iter().find(|op| op.partition == partition)?.key);
-        let script: Vec<_> = story.script.iter().map(ScriptLine::line).collect();
-        let edits = [Edit::written(key::DO, script.join("_")), Edit::written(key::PICK, Text::escape(key))];
+        let edits = [
+            Edit::set(setting::DO, story.script.clone()),
+            Edit::set(setting::PICK, Some(Text::new(key).ok()?)),
+        ];
         let scenario = self.scenario.with_edits(&edits).ok()?;
         let again = Runner::new(&scenario, 0).ok()?.run_with(&engine::ELECTIONS).ok()?;
         (again.trace().operations == trace.operations).then(|| (finder::ELECTIONS.study)(again))

@@ -11,8 +11,8 @@ use crate::{
     view::{BarItem, Choice, ControlGroup, DataTable, Entry, Group, Headline, Model, Results, View},
 };
 use quorate_model::{
-    scenario::{ClockOptions, ClockStory, Edit, Pane, Safeguard, key, preset},
-    util::{Named, limit},
+    scenario::{ClockOptions, ClockStory, Edit, Pane, Safeguard, key, preset, setting},
+    util::{MILLISECOND_NS, Named, limit},
 };
 
 pub static ENTRY: Entry = Entry {
@@ -122,10 +122,7 @@ fn bar(story: ClockStory) -> Vec<BarItem> {
     let choice = |(_, story): (&str, ClockStory)| {
         let Description { title, example, settings, .. } = describe(story);
         let example = preset::find(example).unwrap_or(preset::first()).scenario();
-        let edits = settings
-            .iter()
-            .chain(&[key::CLOCKS, key::AT])
-            .map(|key| Edit::written(key, example.setting(key)));
+        let edits = settings.iter().chain(&[key::CLOCKS, key::AT]).map(|key| Edit::copy(key, &example));
         Choice::new(title, edits.collect::<Vec<_>>())
     };
     let choices = ClockStory::words().into_iter().map(choice).collect();
@@ -166,30 +163,30 @@ fn headline(options: &ClockOptions) -> Headline {
 fn suggestions(options: &ClockOptions) -> Vec<Choice> {
     let ClockOptions { story, ahead_ns, behind_ns, bound_ns, replication_ns, pause_ns, age_ns, .. } =
         *options;
-    let set = |key, ns: u64| Edit::written(key, format!("{}ns", ns.min(limit::CLOCK_NS)));
+    let set = |key, ns: u64| Edit::set(key, ns.min(limit::CLOCK_NS));
     // The clock error that the bound has to cover, and an offset for n1's clock that is meant to defeat the safeguard.
     // That offset has room to spare, and is kept round because the reader sees it.
     let (error_ns, breaking_ns) = match story {
         ClockStory::Wait => (ahead_ns.max(behind_ns), 2 * (bound_ns + pause_ns) + replication_ns),
         _ => (ahead_ns + behind_ns, bound_ns + 3 * pause_ns + replication_ns / 100_000_000 * 100_000_000),
     };
-    let correct = Choice::new("Correct the clocks", [set(key::AHEAD, 0), set(key::BEHIND, 0)]);
+    let correct = Choice::new("Correct the clocks", [set(setting::AHEAD, 0), set(setting::BEHIND, 0)]);
     let mut choices = match story {
-        ClockStory::Follower if age_ns > 0 => vec![Choice::new("Read the present", [set(key::AGE, 0)])],
+        ClockStory::Follower if age_ns > 0 => vec![Choice::new("Read the present", [set(setting::AGE, 0)])],
         ClockStory::Follower if replication_ns <= pause_ns && pause_ns < limit::CLOCK_NS => {
-            vec![Choice::new("Slow down the follower", [set(key::REPLICATE, pause_ns + 1_000_000_000)])]
+            vec![Choice::new("Slow down the follower", [set(setting::REPLICATE, pause_ns + 1_000_000_000)])]
         }
         ClockStory::Follower => {
-            vec![Choice::new("Read the past", [set(key::AGE, ClockOptions::START.age_ns)])]
+            vec![Choice::new("Read the past", [set(setting::AGE, ClockOptions::START.age_ns)])]
         }
         ClockStory::Reverse if error_ns > 0 => vec![correct],
         ClockStory::Reverse => {
-            vec![Choice::new("Set n2’s clock back", [set(key::BEHIND, (bound_ns * 3 / 5).max(1))])]
+            vec![Choice::new("Set n2’s clock back", [set(setting::BEHIND, (bound_ns * 3 / 5).max(1))])]
         }
         _ if error_ns > bound_ns => {
-            vec![Choice::new("Widen the bound", [set(key::BOUND, 2 * error_ns)]), correct]
+            vec![Choice::new("Widen the bound", [set(setting::BOUND, 2 * error_ns)]), correct]
         }
-        _ => vec![Choice::new("Break n1’s clock", [set(key::AHEAD, breaking_ns)])],
+        _ => vec![Choice::new("Break n1’s clock", [set(setting::AHEAD, breaking_ns)])],
     };
     choices.push(match story {
         _ if options.safeguard != Safeguard::Both && choices.len() < 2 => {
@@ -198,15 +195,15 @@ fn suggestions(options: &ClockOptions) -> Vec<Choice> {
                 ClockStory::Restart => "restarts",
                 ClockStory::Follower => "the check",
             };
-            Choice::new(format!("With and without {safeguard}"), [Edit::written(key::GUARD, "both")])
+            Choice::new(format!("With and without {safeguard}"), [Edit::set(setting::GUARD, Safeguard::Both)])
         }
         ClockStory::Wait if replication_ns < 20_000_000 => {
-            Choice::new("Replicate further away", [Edit::written(key::REPLICATE, "20ms")])
+            Choice::new("Replicate further away", [Edit::set(setting::REPLICATE, 20 * MILLISECOND_NS)])
         }
         _ if pause_ns < 400_000_000 => {
-            Choice::new("Let Ben start later", [Edit::written(key::PAUSE, "800ms")])
+            Choice::new("Let Ben start later", [Edit::set(setting::PAUSE, 800 * MILLISECOND_NS)])
         }
-        _ => Choice::new("Let Ben start sooner", [Edit::written(key::PAUSE, "100ms")]),
+        _ => Choice::new("Let Ben start sooner", [Edit::set(setting::PAUSE, 100 * MILLISECOND_NS)]),
     });
     choices
 }

@@ -3,16 +3,10 @@
 use super::payment::{NAMES, Payment};
 use crate::{scenes::StepGrip, target::Target, text::duration, view::Choice};
 use quorate_model::{
-    scenario::{CommitStory, Edit, Scenario, key},
-    transactions::{BEN, Ending, Event, MS, Method, Record, Setup, interleaving::Isolation},
+    scenario::{CommitStory, Edit, Scenario, key, setting},
+    transactions::{BEN, Ending, Event, LostMessage, MS, Method, Record, Setup, interleaving::Isolation},
+    util::MILLISECOND_NS,
 };
-
-/// For each account, the key of the setting that closes it.
-pub(super) const CLOSES: [&str; 2] = [key::ANN_CLOSES, key::BEN_CLOSES];
-
-fn set(label: &str, key: &str, value: &str) -> Choice {
-    Choice::new(label, [Edit::written(key, value)])
-}
 
 /// Drops the choices that would change nothing.
 fn useful(scenario: &Scenario, choices: Vec<Choice>) -> Vec<Choice> {
@@ -25,32 +19,32 @@ fn worst_crash(scenario: &Scenario) -> Choice {
     let healthy =
         Setup { outages: Vec::new(), closes_ns: [None; 2], lost: None, ..scenario.payment(Method::TwoPhase) };
     let at_ns = Payment::new(healthy).event_ns(Event::Logs(Record::Commit)).map_or(21 * MS, |ns| ns - MS);
-    set("Crash it halfway", "crash", &format!("{at_ns}ns"))
+    Choice::set("Crash it halfway", setting::CRASH, Some(at_ns))
 }
 
 /// Removes the coordinator's replicas and crashes it. The crash time is recomputed, because the coordinator is now faster.
 fn crash_alone(scenario: &Scenario) -> Choice {
-    let edit = Edit::written(key::STANDBY, "off");
+    let edit = Edit::set(setting::STANDBY, false);
     let crash = worst_crash(scenario.with_edit(&edit).as_ref().unwrap_or(scenario));
     Choice::new("Crash it without replicas", [edit].into_iter().chain(crash.edits).collect::<Vec<_>>())
 }
 
 pub(super) fn coordinator(scenario: &Scenario, method: Method) -> Target {
     let mut choices = vec![
-        set("Crash it early", "crash", "7ms"),
+        Choice::set("Crash it early", setting::CRASH, Some(7 * MILLISECOND_NS)),
         worst_crash(scenario),
-        set("Crash it late", "crash", "40ms"),
+        Choice::set("Crash it late", setting::CRASH, Some(40 * MILLISECOND_NS)),
     ];
     if scenario.commit().crash_ns.is_some() {
         choices.extend([
-            set("Restart it after 50 ms", "downtime", "50ms"),
-            set("Remove the crash", "crash", "never"),
+            Choice::set("Restart it after 50 ms", setting::DOWNTIME, Some(50 * MILLISECOND_NS)),
+            Choice::set("Remove the crash", setting::CRASH, None),
         ]);
     }
     let fact = if method.has_log() {
-        choices.push(set("Replicate it", "standby", "on"));
+        choices.push(Choice::set("Replicate it", setting::STANDBY, true));
         if scenario.commit().is_replicated {
-            choices.push(set("Lose a log entry", "lose", "log-entry"));
+            choices.push(Choice::set("Lose a log entry", setting::LOSE, Some(LostMessage::LogEntry)));
         }
         "It saves each step in its log before it acts."
     } else {
@@ -73,13 +67,20 @@ pub(super) fn crash(scenario: &Scenario, method: Method) -> Option<Target> {
 }
 
 pub(super) fn account(scenario: &Scenario, payment: &Payment, account: usize) -> Target {
-    let (key, mut choices) = (CLOSES[account], Vec::new());
+    let key = [setting::ANN_CLOSES, setting::BEN_CLOSES][account];
+    let mut choices = Vec::new();
     if payment.setup.method != Method::Leaderless {
-        choices.extend([set("Make it say no", key, "4ms"), set("Keep the account open", key, "never")]);
+        choices.extend([
+            Choice::set("Make it say no", key, Some(4 * MILLISECOND_NS)),
+            Choice::set("Keep the account open", key, None),
+        ]);
     }
     if account == BEN {
-        choices.extend([set("Lose the request", "lose", "request"), set("Lose the reply", "lose", "reply")]);
-        choices.push(set("Lose nothing", "lose", "none"));
+        choices.extend([
+            Choice::set("Lose the request", setting::LOSE, Some(LostMessage::Request)),
+            Choice::set("Lose the reply", setting::LOSE, Some(LostMessage::Reply)),
+        ]);
+        choices.push(Choice::set("Lose nothing", setting::LOSE, None));
     }
     let fact = format!("The balance is {}.", payment.run.balance(account));
     Target::new(format!("{}’s account", NAMES[account]), fact, useful(scenario, choices))
@@ -90,38 +91,66 @@ pub(super) fn suggestions(scenario: &Scenario) -> Vec<Choice> {
     let Some(payment) = payments.first() else {
         // Show each anomaly at the strongest isolation level that allows it.
         let (label, story, isolation) = match options.story {
-            CommitStory::DirtyRead => ("Show a lost update", "lost-update", "committed"),
-            CommitStory::LostUpdate => ("Show write skew", "write-skew", "snapshot"),
-            _ => ("Show a dirty read", "dirty-read", "uncommitted"),
+            CommitStory::DirtyRead => ("Show a lost update", CommitStory::LostUpdate, Isolation::Committed),
+            CommitStory::LostUpdate => ("Show write skew", CommitStory::WriteSkew, Isolation::Snapshot),
+            _ => ("Show a dirty read", CommitStory::DirtyRead, Isolation::Uncommitted),
         };
         let other =
-            Choice::new(label, [Edit::written(key::COMMIT, story), Edit::written(key::ISOLATION, isolation)]);
+            Choice::new(label, [Edit::set(setting::COMMIT, story), Edit::set(setting::ISOLATION, isolation)]);
         let level = match options.isolation {
-            Isolation::Uncommitted => set("Use read committed", "isolation", "committed"),
-            Isolation::Committed => set("Use snapshot isolation", "isolation", "snapshot"),
-            Isolation::Snapshot => set("Use serializable", "isolation", "serializable"),
-            Isolation::Serializable => set("Use read uncommitted", "isolation", "uncommitted"),
+            Isolation::Uncommitted => {
+                Choice::set("Use read committed", setting::ISOLATION, Isolation::Committed)
+            }
+            Isolation::Committed => {
+                Choice::set("Use snapshot isolation", setting::ISOLATION, Isolation::Snapshot)
+            }
+            Isolation::Snapshot => {
+                Choice::set("Use serializable", setting::ISOLATION, Isolation::Serializable)
+            }
+            Isolation::Serializable => {
+                Choice::set("Use read uncommitted", setting::ISOLATION, Isolation::Uncommitted)
+            }
         };
         return vec![level, other];
     };
-    let two_phase = set("Use two-phase commit", "commit", "two-phase");
-    let replicate = set("Replicate the coordinator", "standby", "on");
+    let two_phase = Choice::set("Use two-phase commit", setting::COMMIT, CommitStory::TwoPhase);
+    let replicate = Choice::set("Replicate the coordinator", setting::STANDBY, true);
     let crash = Choice { label: "Crash the coordinator".into(), ..worst_crash(scenario) };
     let mut choices = match (payment.setup.method, payment.run.ending()) {
-        (Method::Local, _) => vec![set("Put them in two partitions", "commit", "two-phase")],
-        (Method::Leaderless, Ending::Paid) => vec![set("Lose one write", "lose", "request"), two_phase],
-        (Method::Steps, Ending::Paid) => vec![crash, two_phase],
-        (Method::Leaderless | Method::Steps, _) => vec![two_phase, set("Use a saga", "commit", "saga")],
-        _ if payment.is_abandoned() => vec![set("Restart it", "downtime", "50ms"), replicate],
-        _ if options.crash_ns.is_some() && options.is_replicated => {
-            vec![crash_alone(scenario), set("Crash it earlier", "crash", "15ms")]
+        (Method::Local, _) => {
+            vec![Choice::set("Put them in two partitions", setting::COMMIT, CommitStory::TwoPhase)]
         }
-        _ if options.crash_ns.is_some() => vec![set("Leave it down", "downtime", "never"), replicate],
-        (Method::Saga, Ending::Undone) => vec![set("Make the undo fail", "ann-closes", "40ms"), crash],
-        (Method::Saga, Ending::Paid) => vec![set("Close Ben’s account", "ben-closes", "24ms"), crash],
+        (Method::Leaderless, Ending::Paid) => {
+            vec![Choice::set("Lose one write", setting::LOSE, Some(LostMessage::Request)), two_phase]
+        }
+        (Method::Steps, Ending::Paid) => vec![crash, two_phase],
+        (Method::Leaderless | Method::Steps, _) => {
+            vec![two_phase, Choice::set("Use a saga", setting::COMMIT, CommitStory::Saga)]
+        }
+        _ if payment.is_abandoned() => {
+            vec![Choice::set("Restart it", setting::DOWNTIME, Some(50 * MILLISECOND_NS)), replicate]
+        }
+        _ if options.crash_ns.is_some() && options.is_replicated => {
+            vec![
+                crash_alone(scenario),
+                Choice::set("Crash it earlier", setting::CRASH, Some(15 * MILLISECOND_NS)),
+            ]
+        }
+        _ if options.crash_ns.is_some() => {
+            vec![Choice::set("Leave it down", setting::DOWNTIME, None), replicate]
+        }
+        (Method::Saga, Ending::Undone) => {
+            vec![Choice::set("Make the undo fail", setting::ANN_CLOSES, Some(40 * MILLISECOND_NS)), crash]
+        }
+        (Method::Saga, Ending::Paid) => {
+            vec![Choice::set("Close Ben’s account", setting::BEN_CLOSES, Some(24 * MILLISECOND_NS)), crash]
+        }
         (Method::Saga, _) => vec![two_phase],
-        _ => vec![crash, set("Make Ben’s partition say no", "ben-closes", "4ms")],
+        _ => vec![
+            crash,
+            Choice::set("Make Ben’s partition say no", setting::BEN_CLOSES, Some(4 * MILLISECOND_NS)),
+        ],
     };
-    choices.push(set("Keep both in one partition", "commit", "local"));
+    choices.push(Choice::set("Keep both in one partition", setting::COMMIT, CommitStory::Local));
     useful(scenario, choices).into_iter().take(2).collect()
 }

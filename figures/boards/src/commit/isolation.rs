@@ -8,7 +8,7 @@ use crate::{
 };
 use quorate_model::{
     consistency::isolation::{self, Anomaly},
-    scenario::{CommitStory, Edit, key},
+    scenario::{CommitStory, Edit, setting},
     transactions::{
         BEN,
         interleaving::{self, Action, Effect, Interleaving, Isolation, Step},
@@ -132,8 +132,8 @@ impl Story {
 
     /// The menu of the database, which has the other levels and stories.
     pub(super) fn menu(&self) -> Target {
-        let level = |(name, (word, _)): (&str, (&str, Isolation))| {
-            Choice::new(format!("Use {name}"), [Edit::written(key::ISOLATION, word)])
+        let level = |(name, (_, level)): (&str, (&str, Isolation))| {
+            Choice::new(format!("Use {name}"), [Edit::set(setting::ISOLATION, level)])
         };
         let levels =
             LEVELS.into_iter().zip(Isolation::words()).filter(|(_, (_, level))| *level != self.level);
@@ -141,8 +141,7 @@ impl Story {
             .into_iter()
             .filter(|kind| *kind != self.kind)
             .filter_map(|kind| Story::new(kind, self.level));
-        let stories =
-            stories.map(|story| Choice::new(story.name, [Edit::written(key::COMMIT, story.kind.id())]));
+        let stories = stories.map(|story| Choice::new(story.name, [Edit::set(setting::COMMIT, story.kind)]));
         let fact = format!("Its isolation level is {}.", self.level_name());
         Target::new("The database".into(), fact, levels.map(level).collect())
             .with_group("Another story", stories.collect())

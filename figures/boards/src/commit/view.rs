@@ -17,9 +17,9 @@ use crate::{
 };
 use quorate_model::{
     results::Run,
-    scenario::{CommitStory, Edit, Pane, Scenario, key},
+    scenario::{CommitStory, Edit, Pane, Scenario, key, setting},
     transactions::{ANN, BEN, Event, Message, Method, Order, Party},
-    util::{OrderBy, limit},
+    util::{MILLISECOND_NS, OrderBy, limit},
 };
 
 pub static ENTRY: Entry = Entry {
@@ -76,7 +76,7 @@ fn check(run: &Run) -> Result<(), Obstacle> {
     }
     Err(Obstacle {
         reason: "This view needs a run of 40 to 300 ms.".into(),
-        fix: Some(Choice::new("Simulate 120 ms", [Edit::written(key::UNTIL, "120ms")])),
+        fix: Some(Choice::new("Simulate 120 ms", [Edit::set(setting::UNTIL, 120 * MILLISECOND_NS)])),
     })
 }
 

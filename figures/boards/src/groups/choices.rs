@@ -11,7 +11,7 @@ use crate::{
 };
 use quorate_model::{
     multi_raft::Setup,
-    scenario::{Edit, ScriptLine, Verb, key},
+    scenario::{Edit, ScriptLine, Verb, setting},
     util::{Unit, limit},
 };
 
@@ -21,7 +21,7 @@ pub(super) fn idle_ns(setup: &Setup) -> u64 {
 }
 
 fn sleep(setup: &Setup, sleeps: bool) -> Edit {
-    Edit::written(key::IDLE, if sleeps { format!("{}ns", idle_ns(setup)) } else { "never".into() })
+    Edit::set(setting::IDLE, sleeps.then(|| idle_ns(setup)))
 }
 
 /// A choice that crashes or restarts a node at the start of a heartbeat interval. At the end of the run, it picks an earlier time
@@ -42,19 +42,16 @@ fn power(outcome: &Outcome, node: usize, turns_on: bool, at_ns: u64) -> Option<C
 
 pub(super) fn of_node(outcome: &Outcome, node: usize, is_up: bool, at_ns: u64) -> Vec<Choice> {
     let has_events = !outcome.scenario.experiment().script_lines().is_empty();
-    let clear = has_events.then(|| Choice::new("Remove all events", [Edit::written(key::DO, "none")]));
+    let clear = has_events.then(|| Choice::new("Remove all events", [Edit::set(setting::DO, Vec::new())]));
     power(outcome, node, !is_up, at_ns).into_iter().chain(clear).collect()
 }
 
 /// A target whose menu has the ways to send heartbeats, and the numbers of groups.
 pub(super) fn of_heartbeats(setup: &Setup, fact: String) -> Target {
     let method = |(name, coalesces, sleeps): (&str, bool, bool)| {
-        Choice::new(
-            name,
-            [Edit::written(key::COALESCE, if coalesces { "on" } else { "off" }), sleep(setup, sleeps)],
-        )
+        Choice::new(name, [Edit::set(setting::COALESCE, coalesces), sleep(setup, sleeps)])
     };
-    let count = |count: u32| Choice::new(counted(count.into()), [Edit::written(key::GROUPS, count)]);
+    let count = |count: u32| Choice::new(counted(count.into()), [Edit::set(setting::GROUPS, count)]);
     Target::new("Heartbeats".into(), fact, METHODS.map(method).into())
         .with_group("Groups", COUNTS.map(count).into())
 }
@@ -68,7 +65,6 @@ pub(super) fn bar(outcome: &Outcome) -> Vec<BarItem> {
 
 pub(super) fn suggestions(outcome: &Outcome, at_ns: u64) -> Vec<Choice> {
     let (setup, options) = (&outcome.setup, outcome.setup.options);
-    let set = |label: &str, key, value: &str| Choice::new(label, [Edit::written(key, value)]);
     let to_sleep =
         options.idle_ns.is_none().then(|| Choice::new("Let idle groups sleep", [sleep(setup, true)]));
     let nodes = &outcome.sample_at(at_ns).nodes;
@@ -76,19 +72,16 @@ pub(super) fn suggestions(outcome: &Outcome, at_ns: u64) -> Vec<Choice> {
         nodes.iter().position(|node| !node.is_up).and_then(|node| power(outcome, node, true, at_ns));
     let choices = if outcome.run.power_changes.is_empty() {
         [
-            (!options.coalesces).then(|| set("Coalesce heartbeats", "coalesce", "on")),
+            (!options.coalesces).then(|| Choice::set("Coalesce heartbeats", setting::COALESCE, true)),
             to_sleep.or_else(|| {
-                (options.count < limit::GROUPS).then(|| set("Use 100,000 groups", "groups", "100000"))
+                (options.count < limit::GROUPS)
+                    .then(|| Choice::set("Use 100,000 groups", setting::GROUPS, 100_000))
             }),
             power(outcome, nodes.len() / 2, false, at_ns),
         ]
     } else {
-        let (label, value) = if options.balances {
-            ("Switch the balancer off", "off")
-        } else {
-            ("Switch the balancer on", "on")
-        };
-        [restart, Some(set(label, "balance", value)), to_sleep]
+        let label = if options.balances { "Switch the balancer off" } else { "Switch the balancer on" };
+        [restart, Some(Choice::set(label, setting::BALANCE, !options.balances)), to_sleep]
     };
     choices.into_iter().flatten().collect()
 }

@@ -10,7 +10,7 @@ use core::cell::OnceCell;
 use quorate_model::{
     multi_raft::{GroupRun, Sample, Setup},
     results::Run,
-    scenario::{Edit, Pane, Scenario, key},
+    scenario::{Edit, Pane, Replicas, Scenario, key, setting},
     util::limit,
 };
 
@@ -176,25 +176,27 @@ fn check(run: &Run) -> Result<(), Obstacle> {
     let (heartbeat_ns, experiment) = (scenario.raft_heartbeat_ns(), scenario.experiment());
     let (reason, label, edit) = match () {
         () if scenario.now().nodes().len() > limit::GROUP_NODES => {
-            ("Many groups are simulated on at most 12 nodes.", "Use 5 nodes", Edit::written(key::NODES, 5))
+            ("Many groups are simulated on at most 12 nodes.", "Use 5 nodes", Edit::set(setting::NODES, 5))
         }
-        () if scenario.now().replicas() > limit::GROUP_SIZE => {
-            ("A group can have at most 7 replicas here.", "Use 3 replicas", Edit::written(key::RF, 3))
-        }
+        () if scenario.now().replicas() > limit::GROUP_SIZE => (
+            "A group can have at most 7 replicas here.",
+            "Use 3 replicas",
+            Edit::set(setting::RF, Replicas::Each(3)),
+        ),
         () if experiment.script_lines().len() > limit::RAFT_LINES => (
             "Many groups are simulated with at most 100 events.",
             "Remove the events",
-            Edit::written(key::DO, "none"),
+            Edit::set(setting::DO, Vec::new()),
         ),
         () if 2 * heartbeat_ns > scenario.raft().rules.timeout_ns[0] => (
             "Leaders must send at least two heartbeats per election timeout.",
             "Send heartbeats more often",
-            Edit::written(key::BEAT, "auto"),
+            Edit::set(setting::BEAT, 0),
         ),
         () if !(5..=limit::GROUP_ROUNDS).contains(&experiment.until_ns().div_ceil(heartbeat_ns)) => (
             "A run with many groups must last 5 to 300 heartbeat intervals.",
             "Simulate 30 intervals",
-            Edit::written(key::UNTIL, format!("{}ns", 30 * heartbeat_ns)),
+            Edit::set(setting::UNTIL, 30 * heartbeat_ns),
         ),
         () => return Ok(()),
     };

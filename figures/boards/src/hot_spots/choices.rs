@@ -8,19 +8,20 @@ use super::{
 use crate::view::{BarItem, Choice};
 use quorate_model::{
     load::Cause,
-    scenario::{Cure, Edit, KeyLayout, Load, Scenario, ScriptLine, Verb, key},
-    util::{Named, NodeId, SECOND_NS, limit},
+    scenario::{Cure, Edit, KeyLayout, Load, Replication, Scenario, ScriptLine, Verb, key, setting},
+    util::{MILLISECOND_NS, NodeId, SECOND_NS, limit},
 };
+use std::mem::discriminant;
 
-/// The load patterns offered in the bar. Each entry is (label, value of `load`, key layout that causes a hot spot).
-const PATTERNS: [(&str, &str, KeyLayout); 7] = [
-    ("One celebrity", "celebrity.100pct", KeyLayout::Hashed),
-    ("One busy range", "sale", KeyLayout::Sorted),
-    ("Timestamps", "sequential", KeyLayout::Sorted),
-    ("One large customer", "tenants.50", KeyLayout::Hashed),
-    ("A few popular keys", "zipf.99", KeyLayout::Hashed),
-    ("All keys alike", "uniform", KeyLayout::Hashed),
-    ("Your own keys", "listed", KeyLayout::Hashed),
+/// The load patterns offered in the bar. Each entry is (label, load, key layout that causes a hot spot).
+const PATTERNS: [(&str, Load, KeyLayout); 7] = [
+    ("One celebrity", Load::Celebrity(1_000_000), KeyLayout::Hashed),
+    ("One busy range", Load::Sale, KeyLayout::Sorted),
+    ("Timestamps", Load::Sequential, KeyLayout::Sorted),
+    ("One large customer", Load::Tenants(50), KeyLayout::Hashed),
+    ("A few popular keys", Load::Zipf(99), KeyLayout::Hashed),
+    ("All keys alike", Load::Uniform, KeyLayout::Hashed),
+    ("Your own keys", Load::Listed, KeyLayout::Hashed),
 ];
 
 /// The suffix of a case's setting keys, as in `cures2`.
@@ -40,7 +41,7 @@ pub(super) fn with_last_step(scenario: &Scenario, step: &[Cure]) -> Vec<(u64, Cu
 }
 
 pub(super) fn set_cures(label: impl Into<String>, case: usize, cures: &[(u64, Cure)]) -> Choice {
-    Choice::new(label, [Edit::written(&key::of(key::CURES, suffix(case)), Cure::words(cures))])
+    Choice::new(label, [Edit::set(setting::CURES.of_case(case), cures.to_vec())])
 }
 
 /// Choices that end a retry storm.
@@ -133,16 +134,16 @@ fn is_paused(scenario: &Scenario) -> bool {
 
 /// The kinds of replication.
 pub fn replication(scenario: &Scenario) -> BarItem {
-    const KINDS: [(&str, &str); 4] = [
-        ("one leader", "leader"),
-        ("several leaders", "multi"),
-        ("no leader", "leaderless"),
-        ("an elected leader", "raft"),
+    const KINDS: [(&str, Replication); 4] = [
+        ("one leader", Replication::Leader),
+        ("several leaders", Replication::Multi),
+        ("no leader", Replication::Leaderless),
+        ("an elected leader", Replication::Raft),
     ];
     let experiment = scenario.experiment();
-    let now = if experiment.traits().has_elections { "raft" } else { experiment.replication().id() };
-    let chosen = KINDS.iter().position(|(_, id)| *id == now);
-    let choices = KINDS.map(|(label, id)| Choice::new(label, [Edit::written(key::REPL, id)]));
+    let now = if experiment.traits().has_elections { Replication::Raft } else { experiment.replication() };
+    let chosen = KINDS.iter().position(|(_, kind)| *kind == now);
+    let choices = KINDS.map(|(label, kind)| Choice::new(label, [Edit::set(setting::REPL, kind)]));
     BarItem::List { label: "Replication".into(), chosen: chosen.unwrap_or(0), choices: choices.into() }
 }
 
@@ -158,7 +159,7 @@ pub(super) fn bar(scenario: &Scenario, at_ns: u64) -> Vec<BarItem> {
             let edits: Vec<Edit> = [key::LOAD, key::SURGE, key::LAYOUT, key::CURES]
                 .map(copy)
                 .into_iter()
-                .chain([Edit::written(key::CASES, 1)])
+                .chain([Edit::set(setting::CASES, 1)])
                 .collect();
             Choice::new(super::text::subject(case), edits)
         };
@@ -193,7 +194,7 @@ fn retries(scenario: &Scenario) -> BarItem {
     let choice = |count: &u32| {
         Choice::new(
             crate::text::several(*count, "retry", "retries"),
-            [Edit::written(key::RETRY, format!("{count}.{}ns", scenario.experiment().retry_wait_ns()))],
+            [Edit::set(setting::RETRY, (*count, scenario.experiment().retry_wait_ns()))],
         )
     };
     BarItem::List {
@@ -204,18 +205,18 @@ fn retries(scenario: &Scenario) -> BarItem {
 }
 
 fn pattern(scenario: &Scenario) -> BarItem {
-    let choice = |(label, load, layout): (&str, &str, KeyLayout)| {
-        let example = (load == "listed" && scenario.load().counts.is_empty())
+    let choice = |(label, load, layout): (&str, Load, KeyLayout)| {
+        let example = (load == Load::Listed && scenario.load().counts.is_empty())
             .then(|| Edit::written(key::COUNTS, "shoes.900_socks.300_hats.50"));
         let edits = [
-            Edit::written(key::LOAD, load),
-            Edit::written(key::LAYOUT, layout.id()),
-            Edit::written(key::CURES, "none"),
+            Edit::set(setting::LOAD, load),
+            Edit::set(setting::LAYOUT, layout),
+            Edit::set(setting::CURES, Vec::new()),
         ];
         Choice::new(label, edits.into_iter().chain(example).collect::<Vec<_>>())
     };
-    let now = scenario.setting(key::LOAD);
-    let chosen = PATTERNS.iter().position(|(_, load, _)| load.split('.').next() == now.split('.').next());
+    let now = discriminant(&scenario.get(setting::LOAD));
+    let chosen = PATTERNS.iter().position(|(_, load, _)| discriminant(load) == now);
     BarItem::List {
         label: "The surge asks for".into(),
         chosen: chosen.unwrap_or(5),
@@ -225,13 +226,10 @@ fn pattern(scenario: &Scenario) -> BarItem {
 
 pub(super) fn suggestions(scenario: &Scenario, stories: &[Story], trials: &Trials) -> Vec<Choice> {
     let (experiment, options, story) = (scenario.experiment(), scenario.load(), &stories[0]);
-    let set = |label: &str, key: &str, value: &str| {
-        (scenario.setting(key) != value).then(|| Choice::new(label, [Edit::written(key, value)]))
-    };
     let other_mix = if options.writes_ppm < 500_000 {
-        set("Make them writes", "mix", "100pct")
+        Choice::change(scenario, "Make them writes", setting::MIX, 1_000_000)
     } else {
-        set("Make them reads", "mix", "0")
+        Choice::change(scenario, "Make them reads", setting::MIX, 0)
     };
     let untried = trials
         .0
@@ -239,28 +237,52 @@ pub(super) fn suggestions(scenario: &Scenario, stories: &[Story], trials: &Trial
         .find(|trial| trial.effect == Effect::Cured && !trial.cures.iter().any(|cure| story.has_cure(*cure)));
     let all = match () {
         () if stories.len() > 1 => {
-            vec![set("Halve the capacity", "cap", &(options.capacity / 2).max(1).to_string()), other_mix]
+            vec![
+                Choice::change(scenario, "Halve the capacity", setting::CAP, (options.capacity / 2).max(1)),
+                other_mix,
+            ]
         }
-        () if options.evict_ns.is_some() => vec![set("Let a person decide", "evict", "never")],
-        () if is_slowed(scenario) => vec![set("Remove silent nodes automatically", "evict", "2s")],
+        () if options.evict_ns.is_some() => {
+            vec![Choice::change(scenario, "Let a person decide", setting::EVICT, None)]
+        }
+        () if is_slowed(scenario) => vec![Choice::change(
+            scenario,
+            "Remove silent nodes automatically",
+            setting::EVICT,
+            Some(2 * SECOND_NS),
+        )],
         () if story.run.moved_mb > 0.0 => {
             let after_ns = story.surge_end_ns.next_multiple_of(SECOND_NS);
-            let later = set("Wait until the peak is over", "approve", &format!("{}s", after_ns / SECOND_NS));
-            vec![set("Throttle to 25 MB/s", "move", "25"), later.filter(|_| after_ns < experiment.until_ns())]
+            let later = Choice::change(
+                scenario,
+                "Wait until the peak is over",
+                setting::APPROVE,
+                Some(after_ns / SECOND_NS * SECOND_NS),
+            );
+            vec![
+                Choice::change(scenario, "Throttle to 25 MB/s", setting::MOVE, 25),
+                later.filter(|_| after_ns < experiment.until_ns()),
+            ]
         }
         () if is_about_retries(scenario) && experiment.retries() == 0 => {
-            vec![set("Retry 3 times", "retry", "3.100ms")]
+            vec![Choice::change(scenario, "Retry 3 times", setting::RETRY, (3, 100 * MILLISECOND_NS))]
         }
         () if is_about_retries(scenario) => against_retries(scenario).into_iter().take(2).map(Some).collect(),
         () if story.run.samples.iter().any(|sample| sample.lag_s() > 1.0) => {
             vec![
-                set("Import more slowly", "surge", "1250"),
-                set("Add one large transaction", "bulk", "30s.100000"),
+                Choice::change(scenario, "Import more slowly", setting::SURGE, 1250),
+                Choice::change(
+                    scenario,
+                    "Add one large transaction",
+                    setting::BULK,
+                    Some((30 * SECOND_NS, 100_000)),
+                ),
             ]
         }
         () => {
-            let retry = set("Let clients retry", "retry", "3.100ms")
-                .filter(|_| experiment.retries() == 0 && story.run.failed > 0.0);
+            let retry =
+                Choice::change(scenario, "Let clients retry", setting::RETRY, (3, 100 * MILLISECOND_NS))
+                    .filter(|_| experiment.retries() == 0 && story.run.failed > 0.0);
             vec![
                 untried.map(|trial| trial.choice(scenario)),
                 other_mix.filter(|_| experiment.load() != Load::Uniform).or(retry),
@@ -269,9 +291,14 @@ pub(super) fn suggestions(scenario: &Scenario, stories: &[Story], trials: &Trial
     };
     let all: Vec<Choice> = all.into_iter().flatten().collect();
     if all.is_empty() {
-        set("Double the traffic", "rps", &(options.rate * 2).clamp(100, limit::REQUESTS_PER_S).to_string())
-            .into_iter()
-            .collect()
+        Choice::change(
+            scenario,
+            "Double the traffic",
+            setting::RPS,
+            (options.rate * 2).clamp(100, limit::REQUESTS_PER_S),
+        )
+        .into_iter()
+        .collect()
     } else {
         all
     }

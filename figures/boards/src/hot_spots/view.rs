@@ -17,7 +17,8 @@ use crate::{
 use quorate_model::{
     load::Limit,
     results::Run,
-    scenario::{Edit, Pane, Scenario, key, preset},
+    scenario::{Edit, Pane, Scenario, key, preset, setting},
+    util::{MILLISECOND_NS, SECOND_NS},
 };
 use std::cell::OnceCell;
 
@@ -91,20 +92,20 @@ fn check(run: &Run) -> Result<(), Obstacle> {
         Limit::TooShort => (
             "Hot spots need a run of at least 10 seconds.",
             "Simulate 3 minutes",
-            Edit::written(key::UNTIL, "180s"),
+            Edit::set(setting::UNTIL, 180 * SECOND_NS),
         ),
         Limit::Nodes => {
-            ("Hot spots are simulated for at most 64 nodes.", "Use 12 nodes", Edit::written(key::NODES, 12))
+            ("Hot spots are simulated for at most 64 nodes.", "Use 12 nodes", Edit::set(setting::NODES, 12))
         }
         Limit::Partitions => (
             "Hot spots are simulated for at most 256 partitions.",
             "Use 120 partitions",
-            Edit::written(key::PARTS, 120),
+            Edit::set(setting::PARTS, 120),
         ),
         Limit::Retries => (
             "Hot spots are simulated with at most 10 retries.",
             "Retry 3 times",
-            Edit::written(key::RETRY, "3.100ms"),
+            Edit::set(setting::RETRY, (3, 100 * MILLISECOND_NS)),
         ),
         Limit::Work => (
             "This would take too long to simulate. Use fewer partitions, copies, events, or requests at a time.",

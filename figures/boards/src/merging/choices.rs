@@ -7,12 +7,12 @@ use crate::{
 };
 use quorate_model::{
     results::Merging,
-    scenario::{DataKind, Edit, MergingOptions, OfflineChange, OfflineEdit, Text, key},
+    scenario::{DataKind, Edit, MergingOptions, OfflineChange, OfflineEdit, Text, setting},
     util::OrderBy,
 };
 
 fn appended(edits: &[OfflineEdit], edit: OfflineEdit) -> Edit {
-    Edit::written(key::EDITS, OfflineEdit::words(&[edits, &[edit]].concat()))
+    Edit::set(setting::EDITS, [edits, &[edit]].concat())
 }
 
 pub(super) fn change(options: &MergingOptions, copy: usize, action: &str, change: OfflineChange) -> Choice {
@@ -54,13 +54,13 @@ pub fn second_milk(options: &MergingOptions) -> Option<Choice> {
     Some(if others.len() == options.edits.len() {
         change(options, 1, "adds milk again", milk)
     } else {
-        Choice::new("Undo Ben’s milk", [Edit::written(key::EDITS, OfflineEdit::words(&others))])
+        Choice::new("Undo Ben’s milk", [Edit::set(setting::EDITS, others)])
     })
 }
 
 pub fn repeat_sync(options: &MergingOptions) -> Choice {
     let (label, syncs) = if options.syncs == 1 { ("Sync twice", 2) } else { ("Sync once", 1) };
-    Choice::new(label, [Edit::written(key::SYNCS, syncs)])
+    Choice::new(label, [Edit::set(setting::SYNCS, syncs)])
 }
 
 /// A choice that reorders the edits since the last sync, so that the other person edits last.
@@ -69,10 +69,7 @@ pub fn swap_order(options: &MergingOptions) -> Option<Choice> {
     let mut edits = options.edits.clone();
     let start = edits.iter().rposition(|edit| *edit == OfflineEdit::Sync).map_or(0, |at| at + 1);
     edits[start..].order_by_key(|edit| matches!(edit, OfflineEdit::Change(copy, _) if *copy != last));
-    Some(Choice::new(
-        format!("Let {} edit last", NAMES[1 - last]),
-        [Edit::written(key::EDITS, OfflineEdit::words(&edits))],
-    ))
+    Some(Choice::new(format!("Let {} edit last", NAMES[1 - last]), [Edit::set(setting::EDITS, edits)]))
 }
 
 pub(super) fn bar(options: &MergingOptions, merging: &Merging) -> Vec<BarItem> {

@@ -9,19 +9,15 @@ use crate::{
 };
 use quorate_model::{
     resharding::{Ending, FULL_SPEED_MB, Phase, Span},
-    scenario::{Edit, Method, OldTable, Verification, key},
+    scenario::{Edit, Method, OldTable, Verification, key, setting},
     util::{SECOND_NS, limit},
 };
 
 /// A drag of the switch takes this many steps from the end of the copy to no lag at all.
 const DRAG_STEPS: u64 = 60;
 
-fn set(label: &str, key: &'static str, value: impl ToString + Copy) -> Choice {
-    Choice::new(label, [Edit::written(key, value.to_string())])
-}
-
 pub(super) fn miss_deletes() -> Choice {
-    set("Miss some deletes", "miss", "on")
+    Choice::set("Miss some deletes", setting::MISS, true)
 }
 
 fn crash_in(span: Span) -> Option<Choice> {
@@ -29,7 +25,7 @@ fn crash_in(span: Span) -> Option<Choice> {
     let at_ns = span.from_ns.midpoint(span.to_ns) / (60 * SECOND_NS) * (60 * SECOND_NS) + 30 * SECOND_NS;
     let at_ns =
         if (span.from_ns..span.to_ns).contains(&at_ns) { at_ns } else { span.from_ns + span.ns() / 4 };
-    (at_ns <= limit::SIM_NS).then(|| set("Crash the copier", "copier", &format!("{at_ns}ns")))
+    (at_ns <= limit::SIM_NS).then(|| Choice::set("Crash the copier", setting::COPIER, Some(at_ns)))
 }
 
 /// Formats a lag: "10 s behind". If the lag is at least as long as the copy phase, the switch doesn't wait for catch-up at all.
@@ -43,7 +39,7 @@ pub(super) fn lag(story: &Story, lag_ns: u64) -> String {
 
 pub(super) fn lags(story: &Story) -> Vec<Choice> {
     let choice = |&(lag_ns, _): &(u64, u64)| {
-        let edits = [Edit::written(key::CUTOVER, format!("{lag_ns}ns")), Edit::written(key::HOLD, "never")];
+        let edits = [Edit::set(setting::CUTOVER, lag_ns), Edit::set(setting::HOLD, None)];
         Choice::new(format!("Switch at a lag of {}", duration::coarse(lag_ns)), edits)
     };
     story.pauses.iter().map(choice).collect()
@@ -57,11 +53,13 @@ pub(super) fn of_phase(story: &Story, (phase, span): (Phase, Span)) -> Target {
     choices.extend(crash_in(span).filter(|_| has_copier));
     match phase {
         Phase::Copy if is_capture => choices.push(miss_deletes()),
-        Phase::Switch if is_capture => choices.push(set("Let some routers miss it", "old-table", "fenced")),
+        Phase::Switch if is_capture => {
+            choices.push(Choice::set("Let some routers miss it", setting::OLD_TABLE, OldTable::Fenced));
+        }
         _ => {}
     }
     if story.options().crash_ns.is_some() {
-        choices.push(set("Remove the crash", "copier", "never"));
+        choices.push(Choice::set("Remove the crash", setting::COPIER, None));
     }
     let title = text::phase_name(story.options().method, phase).into();
     let target = Target::new(title, text::phase_fact(story, (phase, span)), choices);
@@ -91,17 +89,21 @@ pub(super) fn suggestions(story: &Story) -> Vec<Choice> {
     let spare_mb = capacity.saturating_sub(setup.rate.into()) * u64::from(FULL_SPEED_MB) / capacity;
     let is_behind = run.ending == Ending::NeverCaughtUp;
     let cures = [
-        (run.refused > 0 && spare_mb > 0).then(|| set(&format!("Copy at {spare_mb} MB/s"), "move", spare_mb)),
-        (is_behind && !is_capture).then(|| set("Raise the throttle", "move", (setup.mb_per_s * 5).min(150))),
-        (is_behind || run.refused > 0).then(|| set("Wait for a quiet day", "rps", setup.rate / 5)),
-        (run.ending == Ending::DiskFull).then(|| set("Add disk space", "space", "plenty")),
-        (run.ending == Ending::TooSlow).then(|| set("Move only 200 GB", "size", 204_800)),
+        (run.refused > 0 && spare_mb > 0)
+            .then(|| Choice::set(format!("Copy at {spare_mb} MB/s"), setting::MOVE, spare_mb as u32)),
+        (is_behind && !is_capture)
+            .then(|| Choice::set("Raise the throttle", setting::MOVE, (setup.mb_per_s * 5).min(150))),
+        (is_behind || run.refused > 0)
+            .then(|| Choice::set("Wait for a quiet day", setting::RPS, setup.rate / 5)),
+        (run.ending == Ending::DiskFull).then(|| Choice::set("Add disk space", setting::SPACE, None)),
+        (run.ending == Ending::TooSlow).then(|| Choice::set("Move only 200 GB", setting::SIZE, 204_800)),
         (is_capture && options.old_table == OldTable::Unfenced)
-            .then(|| set("Let p3 refuse them", "old-table", "fenced")),
+            .then(|| Choice::set("Let p3 refuse them", setting::OLD_TABLE, OldTable::Fenced)),
         (misses_deletes && options.verification != Verification::Before)
-            .then(|| set("Compare before the switch", "verify", "before")),
-        misses_deletes.then(|| set("Fix the missed deletes", "miss", "off")),
-        (is_capture && options.cutover_ns > SECOND_NS).then(|| set("Catch up first", "cutover", "1s")),
+            .then(|| Choice::set("Compare before the switch", setting::VERIFY, Verification::Before)),
+        misses_deletes.then(|| Choice::set("Fix the missed deletes", setting::MISS, false)),
+        (is_capture && options.cutover_ns > SECOND_NS)
+            .then(|| Choice::set("Catch up first", setting::CUTOVER, SECOND_NS)),
     ];
     let cures: Vec<Choice> = cures.into_iter().flatten().take(3).collect();
     if !cures.is_empty() {
@@ -109,12 +111,12 @@ pub(super) fn suggestions(story: &Story) -> Vec<Choice> {
     }
     let crash = match options.crash_ns {
         None => run.phase(Phase::Copy).and_then(crash_in),
-        Some(_) => Some(set("Remove the crash", "copier", "never")),
+        Some(_) => Some(Choice::set("Remove the crash", setting::COPIER, None)),
     };
     let other = if matches!(options.method, Method::Capture | Method::Dual) {
         miss_deletes()
     } else {
-        set("Use change capture", "how", "capture")
+        Choice::set("Use change capture", setting::HOW, Method::Capture)
     };
     [other].into_iter().chain(crash).collect()
 }

@@ -11,7 +11,7 @@ use crate::{
 use quorate_model::{
     resharding::{Limit, Operation, Phase, Reply, Request, Side, Span},
     results::Run,
-    scenario::{Edit, Method, Pane, Scenario, Verification, key},
+    scenario::{Edit, Method, Pane, Scenario, Verification, key, setting},
     util::limit,
 };
 
@@ -185,12 +185,12 @@ fn check(run: &Run) -> Result<(), Obstacle> {
         Some(Limit::CopyRate) => (
             "A node can copy at most 200 MB per second here.",
             "Copy at 100 MB/s",
-            Edit::written(key::MOVE, 100),
+            Edit::set(setting::MOVE, 100),
         ),
         Some(Limit::Capacity) => (
             "The old node can’t serve its requests even without a move. Raise “node capacity”, or lower “requests per second”.",
             "Use a bigger node",
-            Edit::written(key::CAP, run.scenario().load().rate.saturating_mul(5).min(limit::REQUESTS_PER_S)),
+            Edit::set(setting::CAP, run.scenario().load().rate.saturating_mul(5).min(limit::REQUESTS_PER_S)),
         ),
     };
     Err(Obstacle { reason: reason.into(), fix: Some(Choice::new(label, [edit])) })

@@ -13,8 +13,8 @@ use crate::{
 };
 use quorate_model::{
     queries::index::{INDEX_PARTITIONS, NEW_ROW, PARTITIONS, Row, Search},
-    scenario::{Colour, Edit, IndexKind, QueryOptions, key},
-    util::{Named, OrderBy},
+    scenario::{Colour, Edit, IndexKind, QueryOptions, key, setting},
+    util::{MILLISECOND_NS, Named, OrderBy},
 };
 
 /// An index's title, and how it works.
@@ -288,16 +288,19 @@ pub(super) fn section(options: &QueryOptions) -> Section {
 pub(super) fn suggestions(options: &QueryOptions) -> Vec<Choice> {
     let is_early = options.search_ns < options.index_lag_ns;
     let time = if is_early {
-        Choice::new("Search later", [Edit::written(key::SEARCH, format!("{}ns", options.index_lag_ns))])
+        Choice::new("Search later", [Edit::set(setting::SEARCH, options.index_lag_ns)])
     } else {
-        Choice::new("Search at once", [Edit::written(key::SEARCH, 0), Edit::written(key::INDEX_LAG, "30ms")])
+        Choice::new(
+            "Search at once",
+            [Edit::set(setting::SEARCH, 0), Edit::set(setting::INDEX_LAG, 30 * MILLISECOND_NS)],
+        )
     };
     let (label, index) = if options.indexes.contains(&IndexKind::Table) {
-        ("Try a local index", "local_global")
+        ("Try a local index", [IndexKind::Local, IndexKind::Global])
     } else {
-        ("Try a second table", "global_table")
+        ("Try a second table", [IndexKind::Global, IndexKind::Table])
     };
-    vec![time, Choice::new(label, [Edit::written(key::INDEX, index)])]
+    vec![time, Choice::new(label, [Edit::set(setting::INDEX, index.into())])]
 }
 
 pub(super) fn sheet(options: &QueryOptions) -> Sheet {

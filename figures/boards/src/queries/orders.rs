@@ -13,7 +13,7 @@ use crate::{
 };
 use quorate_model::{
     queries::orders::{Design, MIX, PARTITIONS, Plan, Question},
-    scenario::{Edit, OrderKey, key},
+    scenario::{Edit, OrderKey, setting},
     util::Named,
 };
 
@@ -117,7 +117,7 @@ fn draw_options(board: &mut Board, chosen: OrderKey) -> f64 {
         let target = Target::new(
             title(key).into(),
             fact,
-            vec![Choice::new(title(key), [Edit::written(key::BY, word)])],
+            vec![Choice::new(title(key), [Edit::set(setting::BY, key)])],
         );
         let area = [centre.0 - width / 2.0, 2.0, width, OPTION_HEIGHT];
         board.targets.push((area, Target { is_chosen: Some(key == chosen), ..target }));
@@ -181,7 +181,7 @@ pub(super) fn section() -> Section {
 pub(super) fn suggestions(chosen: OrderKey) -> Vec<Choice> {
     let others = OrderKey::words().into_iter().filter(|(_, key)| *key != chosen);
     others
-        .map(|(word, _)| Choice::new(format!("Partition by {word}"), [Edit::written(key::BY, word)]))
+        .map(|(word, key)| Choice::new(format!("Partition by {word}"), [Edit::set(setting::BY, key)]))
         .collect()
 }
 

@@ -16,8 +16,8 @@ use crate::{
 };
 use quorate_model::{
     queries::routing::{MESSAGE_NS, MapStore, Router, learning_times_ns},
-    scenario::{Edit, Scenario, key},
-    util::Named,
+    scenario::{Edit, Scenario, setting},
+    util::{Named, SECOND_NS},
 };
 
 /// The dots of a row's routers, across and down.
@@ -169,14 +169,13 @@ pub(super) fn section(scenario: &Scenario) -> Section {
 
 pub(super) fn suggestions(scenario: &Scenario) -> Vec<Choice> {
     let options = scenario.queries();
-    let (label, is_down) =
-        if options.is_map_down { ("Start the service", "off") } else { ("Take the service down", "on") };
-    let routers = if options.routers == 1_000 { 20 } else { 1_000 };
+    let label = if options.is_map_down { "Start the service" } else { "Take the service down" };
+    let routers: u32 = if options.routers == 1_000 { 20 } else { 1_000 };
     vec![
-        Choice::new(label, [Edit::written(key::MAP_DOWN, is_down)]),
+        Choice::new(label, [Edit::set(setting::MAP_DOWN, !options.is_map_down)]),
         Choice::new(
-            format!("Use {} routers", counted(routers)),
-            [Edit::written(key::ROUTERS, routers), Edit::written(key::UNTIL, "10s")],
+            format!("Use {} routers", counted(routers.into())),
+            [Edit::set(setting::ROUTERS, routers), Edit::set(setting::UNTIL, 10 * SECOND_NS)],
         ),
     ]
 }

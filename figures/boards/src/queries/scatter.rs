@@ -14,7 +14,7 @@ use crate::{
 };
 use quorate_model::{
     queries::scatter::{self, Query, SLOW_NS},
-    scenario::{Edit, Scenario, key},
+    scenario::{Edit, Scenario, key, setting},
     util::{OrderBy, distinct},
 };
 
@@ -238,14 +238,11 @@ pub(super) fn section(scenario: &Scenario) -> Section {
 pub(super) fn suggestions(scenario: &Scenario) -> Vec<Choice> {
     let options = scenario.queries();
     let fanout = if options.fanout == 10 { 100 } else { 10 };
-    let (label, tail) = if options.slow_ppm == 1_000 {
-        ("1% slow answers", "1pct")
-    } else {
-        ("0.1% slow answers", "1000ppm")
-    };
+    let (label, slow_ppm) =
+        if options.slow_ppm == 1_000 { ("1% slow answers", 10_000) } else { ("0.1% slow answers", 1_000) };
     vec![
-        Choice::new(format!("Ask {fanout} partitions"), [Edit::written(key::FANOUT, fanout)]),
-        Choice::new(label, [Edit::written(key::TAIL, tail)]),
+        Choice::new(format!("Ask {fanout} partitions"), [Edit::set(setting::FANOUT, fanout)]),
+        Choice::new(label, [Edit::set(setting::TAIL, slow_ppm)]),
     ]
 }
 

@@ -6,8 +6,8 @@ use crate::{
     view::{BarItem, Choice, ControlGroup, DataTable, Entry, Group, Headline, Model, Results, Section, View},
 };
 use quorate_model::{
-    scenario::{Edit, IndexKind, Pane, QueryOptions, QueryPanel, Scenario, key},
-    util::Named,
+    scenario::{Edit, IndexKind, Pane, QueryOptions, QueryPanel, Scenario, key, setting},
+    util::{MILLISECOND_NS, Named, SECOND_NS},
 };
 
 pub static ENTRY: Entry = Entry {
@@ -107,14 +107,14 @@ const fn describe(panel: QueryPanel) -> Description {
 
 fn bar(scenario: &Scenario) -> Vec<BarItem> {
     let first = scenario.queries().panels[0];
-    let choice = |(word, panel): (&str, QueryPanel)| {
-        let until = if panel == QueryPanel::Routing { "6s" } else { "200ms" };
+    let choice = |(_, panel): (&str, QueryPanel)| {
+        let until_ns = if panel == QueryPanel::Routing { 6 * SECOND_NS } else { 200 * MILLISECOND_NS };
         Choice::new(
             crate::text::lower(describe(panel).title),
             [
-                Edit::written(key::QUERY, word),
-                Edit::written(key::UNTIL, until),
-                Edit::written(key::AT, "end"),
+                Edit::set(setting::QUERY, vec![panel]),
+                Edit::set(setting::UNTIL, until_ns),
+                Edit::set(setting::AT, None),
             ],
         )
     };

@@ -8,7 +8,7 @@ use crate::{
 use quorate_model::{
     ranges::{Block, RangeRun},
     real_systems::ranges::{self, RangeDefaults},
-    scenario::{Edit, Load, RangeChange, Scenario, key},
+    scenario::{Edit, Load, RangeChange, Scenario, key, setting},
     util::{SECOND_NS, limit},
 };
 
@@ -27,10 +27,7 @@ pub(super) fn of_range(
     let ppm = |share: f64| (run.space.position_at(share) * 1e6) as u32;
     let middle = ppm(block.keys.0.midpoint(block.keys.1));
     let choice = |label: String, change| {
-        Choice::new(
-            label,
-            [Edit::written(key::OPS, RangeChange::words(&[&changes[..], &[(at_ns, change)]].concat()))],
-        )
+        Choice::new(label, [Edit::set(setting::OPS, [&changes[..], &[(at_ns, change)]].concat())])
     };
     if changes.len() >= limit::LIST_ITEMS || text::is_giant(run, block) {
         return Vec::new();
@@ -73,18 +70,15 @@ pub(super) fn chosen_system(scenario: &Scenario) -> Option<&'static RangeDefault
 fn systems(scenario: &Scenario) -> BarItem {
     let known: Vec<&RangeDefaults> = ranges::ALL.iter().filter(|system| system.split_mb.is_some()).collect();
     let choice = |label: String, [split, first, merge, rate]: [Option<u32>; 4]| {
-        let set = |key, value: Option<u32>, none: &str| {
-            Edit::written(key, value.map_or_else(|| none.into(), |value| value.to_string()))
-        };
         let size_mb = scenario.load().size_mb.min(split.unwrap_or(1).saturating_mul(super::view::MAX_SPLITS));
         Choice::new(
             label,
             [
-                set(key::SPLIT, split, ""),
-                set(key::SPLIT_FIRST, first, "none"),
-                set(key::JOIN, merge, "never"),
-                set(key::SPLIT_RATE, rate, "never"),
-                Edit::written(key::SIZE, size_mb),
+                Edit::set(setting::SPLIT, split.unwrap_or(1)),
+                Edit::set(setting::SPLIT_FIRST, first),
+                Edit::set(setting::JOIN, merge),
+                Edit::set(setting::SPLIT_RATE, rate),
+                Edit::set(setting::SIZE, size_mb),
             ],
         )
     };
@@ -106,31 +100,28 @@ fn systems(scenario: &Scenario) -> BarItem {
 
 pub(super) fn suggestions(scenario: &Scenario) -> Vec<Choice> {
     let (options, load) = (scenario.ranges(), scenario.experiment().load());
-    let set = |label: &str, key: &str, value: &str| {
-        (scenario.setting(key) != value).then(|| Choice::new(label, [Edit::written(key, value)]))
-    };
     let keys = match load {
-        Load::Sequential => set("Use names as keys", "load", "none"),
-        Load::Celebrity(_) => set("Remove the giant key", "load", "none"),
+        Load::Sequential => Choice::change(scenario, "Use names as keys", setting::LOAD, Load::None),
+        Load::Celebrity(_) => Choice::change(scenario, "Remove the giant key", setting::LOAD, Load::None),
         _ => Some(Choice::new(
             "Use timestamps as keys",
-            [Edit::written(key::LOAD, "sequential"), Edit::written(key::UNTIL, "2400s")],
+            [Edit::set(setting::LOAD, Load::Sequential), Edit::set(setting::UNTIL, 2400 * SECOND_NS)],
         )),
     };
     let other = match () {
         () if options.split_rate.is_some() && load == Load::Sale => {
-            set("Switch splits off during the sale", "freeze", "on")
+            Choice::change(scenario, "Switch splits off during the sale", setting::FREEZE, true)
         }
         () if !scenario.experiment().script_lines().is_empty() => {
-            set("Throttle moves to 25 MB/s", "move", "25")
+            Choice::change(scenario, "Throttle moves to 25 MB/s", setting::MOVE, 25)
         }
         () if options.presplit == [1, 8]
             && scenario.now().splits().is_empty()
             && load != Load::Sequential =>
         {
-            set("Split by the alphabet", "splits", "d_g_j_m_p_s_v")
+            Some(Choice::new("Split by the alphabet", [Edit::written(key::SPLITS, "d_g_j_m_p_s_v")]))
         }
-        () => set("Compare 1 and 8 ranges", "presplit", "1_8"),
+        () => Choice::change(scenario, "Compare 1 and 8 ranges", setting::PRESPLIT, vec![1, 8]),
     };
     other.into_iter().chain(keys).collect()
 }

@@ -9,7 +9,7 @@ use crate::{
 use quorate_model::{
     ranges::RangeRun,
     results::Run,
-    scenario::{Edit, Pane, key},
+    scenario::{Edit, Pane, key, setting},
     util::{SECOND_NS, limit},
 };
 
@@ -92,15 +92,15 @@ fn check(run: &Run) -> Result<(), Obstacle> {
         () if scenario.experiment().until_ns() < 10 * SECOND_NS => (
             "Ranges need a run of at least 10 seconds.",
             "Simulate 15 minutes",
-            Edit::written(key::UNTIL, "900s"),
+            Edit::set(setting::UNTIL, 900 * SECOND_NS),
         ),
         () if scenario.now().nodes().len() > limit::SIM_NODES as usize => {
-            ("Ranges are simulated for at most 64 nodes.", "Use 12 nodes", Edit::written(key::NODES, 12))
+            ("Ranges are simulated for at most 64 nodes.", "Use 12 nodes", Edit::set(setting::NODES, 12))
         }
         () if size_mb.div_ceil(split_mb) > MAX_SPLITS => (
             "This table would have too many ranges to simulate.",
             "Load less data",
-            Edit::written(key::SIZE, split_mb * MAX_SPLITS),
+            Edit::set(setting::SIZE, split_mb * MAX_SPLITS),
         ),
         () => return Ok(()),
     };

@@ -6,7 +6,7 @@ use crate::{
     text::{Sheet, several},
 };
 use quorate_model::{
-    scenario::{Edit, key},
+    scenario::{Edit, Key, Scenario, setting},
     util::distinct,
 };
 
@@ -98,7 +98,7 @@ impl BarItem {
     pub fn nodes(cluster: &quorate_model::scenario::Cluster, least: u32) -> Self {
         let counts = (least..=10).chain([12, 15, 20, 30]);
         BarItem::numbers(("Nodes", ["node", "nodes"]), cluster.nodes().len() as u32, counts, |count| {
-            vec![Edit::written(key::NODES, count)]
+            vec![Edit::set(setting::NODES, count)]
         })
     }
 
@@ -131,9 +131,19 @@ impl Choice {
         Choice { label: label.into(), edits: edits.into() }
     }
 
+    /// A choice that changes one setting.
+    pub fn set<T>(label: impl Into<String>, key: Key<T>, value: T) -> Self {
+        Choice::new(label, [Edit::set(key, value)])
+    }
+
+    /// Like [`set`](Self::set), but `None` if the scenario has that value already.
+    pub fn change<T: PartialEq>(scenario: &Scenario, label: &str, key: Key<T>, value: T) -> Option<Self> {
+        (scenario.get(key) != value).then(|| Choice::set(label, key, value))
+    }
+
     /// A choice that moves the player to `at_ns`.
     pub fn go_to(label: String, at_ns: u64) -> Self {
-        Choice::new(label, [Edit::written(key::AT, format!("{at_ns}ns"))])
+        Choice::new(label, [Edit::set(setting::AT, Some(at_ns))])
     }
 }
 

@@ -5,9 +5,9 @@ use crate::{
     view::Headline,
 };
 use quorate_model::{
-    protocol::leader_follower::Reads,
+    protocol::leader_follower::{Ack, Reads, Waits},
     results::Run,
-    scenario::{Scenario, SchemeKind, key},
+    scenario::{Scenario, SchemeKind, setting},
     util::{NodeId, Unit},
 };
 
@@ -174,8 +174,11 @@ impl<'a> Flows<'a> {
 
     fn add_leaders(&mut self) {
         let (scenario, is_alone) = (self.scenario, self.leaders.len() == 1);
-        let copies =
-            if scenario.setting(key::ACK) == "sync" && is_alone { Flow::SyncCopies } else { Flow::Copies };
+        let copies = if scenario.get(setting::ACK) == Ack::durable(Waits::All) && is_alone {
+            Flow::SyncCopies
+        } else {
+            Flow::Copies
+        };
         let mut followers = Vec::new();
         for (index, id) in self.leaders.clone().into_iter().enumerate() {
             let (writer, leader) = (self.add_person(0, "Writer"), self.add_node(1, id));

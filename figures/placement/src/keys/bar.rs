@@ -9,7 +9,7 @@ use crate::{
 };
 use quorate_model::{
     results::Run,
-    scenario::{Edit, Scenario, SchemeKind, Text, key, next_name},
+    scenario::{Edit, KeyPicture, Replicas, Scenario, SchemeKind, Text, key, next_name, setting},
 };
 use std::rc::Rc;
 
@@ -17,25 +17,32 @@ use std::rc::Rc;
 pub fn toggle(scenario: &Scenario) -> Choice {
     let is_on = !scenario.is_drawn_as_keys();
     let (label, value) = match (is_on, scenario.shows_ring()) {
-        (true, _) => ("Show keys", "on"),
-        (_, true) if scenario.now().scheme() == SchemeKind::Mod => ("Show hashes", "off"),
-        (_, true) => ("Show ring", "off"),
-        _ => ("Show failures", "off"),
+        (true, _) => ("Show keys", KeyPicture::On),
+        (_, true) if scenario.now().scheme() == SchemeKind::Mod => ("Show hashes", KeyPicture::Off),
+        (_, true) => ("Show ring", KeyPicture::Off),
+        _ => ("Show failures", KeyPicture::Off),
     };
     Choice::new(
         label,
-        [Edit::written(key::KEYVIEW, if is_on == scenario.is_about_keys() { "auto" } else { value })],
+        [Edit::set(
+            setting::KEYVIEW,
+            if is_on == scenario.is_about_keys() { KeyPicture::Auto } else { value },
+        )],
     )
 }
 
 /// "4 nodes share them by hash mod N, with 1 copy"
 pub(crate) fn bar(scenario: &Scenario) -> Vec<BarItem> {
     let (now, words) = (scenario.now(), BarItem::words);
-    let schemes =
-        [("a ring", "ring"), ("hash mod N", "mod"), ("fixed partitions", "slots"), ("key ranges", "range")];
-    let replay = |(label, value): (&str, &str)| {
-        let keep = Edit::written(key::KEYVIEW, "on");
-        Choice::new(label, [Edit::Replay(key::SCHEME, value.into()), keep])
+    let schemes = [
+        ("a ring", SchemeKind::Ring),
+        ("hash mod N", SchemeKind::Mod),
+        ("fixed partitions", SchemeKind::Slots),
+        ("key ranges", SchemeKind::Range),
+    ];
+    let replay = |(label, scheme): (&str, SchemeKind)| {
+        let keep = Edit::set(setting::KEYVIEW, KeyPicture::On);
+        Choice::new(label, [Edit::replay(setting::SCHEME, scheme), keep])
     };
     let chosen = match now.scheme() {
         SchemeKind::Ring => schemes[0].0,
@@ -55,7 +62,7 @@ pub(crate) fn bar(scenario: &Scenario) -> Vec<BarItem> {
         BarItem::list("Partitioning", chosen, schemes.map(replay).into()),
         words(", with "),
         BarItem::numbers(("Copies", ["copy", "copies"]), now.replicas(), copies, |count| {
-            vec![Edit::Replay(key::RF, count.to_string())]
+            vec![Edit::replay(setting::RF, Replicas::Each(count))]
         }),
         BarItem::Compare(Comparing::Stop(toggle(scenario).edits)),
         BarItem::Primary(Choice::new(format!("+ Add {}", short(&next_name(now))), [Edit::AddNode])),
@@ -79,7 +86,7 @@ pub(crate) fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
 pub(crate) fn suggestions(run: &Run) -> Vec<Choice> {
     let scenario = run.scenario();
     let one = (scenario.now().total_copies() > 1)
-        .then(|| Choice::new("Replay with 1 copy", [Edit::Replay(key::RF, "1".into())]));
+        .then(|| Choice::new("Replay with 1 copy", [Edit::replay(setting::RF, Replicas::Each(1))]));
     [toggle(scenario)].into_iter().chain(one).collect()
 }
 
@@ -87,10 +94,8 @@ pub(crate) fn suggestions(run: &Run) -> Vec<Choice> {
 pub fn target(keys: &super::Picture, part: Part) -> Option<Target> {
     let read = |typed: &str| {
         let keys = typed.split(',').map(str::trim).filter(|key| !key.is_empty());
-        let keys = keys
-            .map(|key| Text::new(key).map(|it| it.escaped()).map_err(|error| format!("This key {error}.")));
-        let value = keys.collect::<Result<Vec<_>, _>>()?.join("_");
-        Ok(Edit::written(key::NAMED, if value.is_empty() { "none" } else { &value }))
+        let keys = keys.map(|key| Text::new(key).map_err(|error| format!("This key {error}.")));
+        Ok(Edit::set(setting::NAMED, keys.collect::<Result<_, _>>()?))
     };
     let field = Field {
         label: "Keys, with commas between them",

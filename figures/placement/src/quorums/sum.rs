@@ -2,7 +2,7 @@
 
 use quorate_model::{
     quorum::Quorum,
-    scenario::{Edit, Scenario, key},
+    scenario::{Edit, Key, Replicas, Scenario, setting},
     util::limit,
 };
 
@@ -21,10 +21,10 @@ pub fn terms(scenario: &Scenario, quorum: Quorum) -> [Term; 3] {
         let steps = [value - 1, value + 1].map(|next| (1..=most).contains(&next).then(|| edits(next)));
         Term { letter, meaning, value, steps }
     };
-    let set = |name, size: u32| vec![Edit::written(&key::of(name, 1), size)];
+    let set = |key: Key<u32>, size| vec![Edit::set(key.of(1), size)];
     [
-        term("W", "written", quorum.w(), quorum.n(), &|size| set(key::W, size)),
-        term("R", "read", quorum.r(), quorum.n(), &|size| set(key::R, size)),
+        term("W", "written", quorum.w(), quorum.n(), &|size| set(setting::W, size)),
+        term("R", "read", quorum.r(), quorum.n(), &|size| set(setting::R, size)),
         term("N", "copies", quorum.n(), limit::QUORUM_REPLICAS, &|count| with_copies(scenario, count)),
     ]
 }
@@ -32,12 +32,10 @@ pub fn terms(scenario: &Scenario, quorum: Quorum) -> [Term; 3] {
 /// Sets N. Adds nodes if there are too few, and lowers W and R if they are too high.
 pub(super) fn with_copies(scenario: &Scenario, count: u32) -> Vec<Edit> {
     let rules = &scenario.modes()[0].quorum;
-    let nodes = (count as usize > scenario.now().nodes().len()).then(|| Edit::written(key::NODES, count));
-    let quorums = [
-        Edit::written(&key::of(key::W, 1), rules.w.min(count)),
-        Edit::written(&key::of(key::R, 1), rules.r.min(count)),
-    ];
-    nodes.into_iter().chain([Edit::written(key::RF, count)]).chain(quorums).collect()
+    let nodes = (count as usize > scenario.now().nodes().len()).then(|| Edit::set(setting::NODES, count));
+    let quorums =
+        [Edit::set(setting::W.of(1), rules.w.min(count)), Edit::set(setting::R.of(1), rules.r.min(count))];
+    nodes.into_iter().chain([Edit::set(setting::RF, Replicas::Each(count))]).chain(quorums).collect()
 }
 
 #[cfg(test)]

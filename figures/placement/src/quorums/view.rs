@@ -13,8 +13,8 @@ use crate::{
 use quorate_model::{
     quorum::{Level, Quorum},
     results::Run,
-    scenario::{Edit, Pane, Scenario, key},
-    util::limit,
+    scenario::{Edit, Pane, Replicas, Replication, Scenario, setting},
+    util::{Unit, limit},
 };
 
 pub static ENTRY: Entry = Entry {
@@ -91,7 +91,7 @@ pub fn check_counts(scenario: &Scenario) -> Result<(), Obstacle> {
     let traits = scenario.experiment().traits();
     if traits.is_simulated() && traits.has_leader {
         let mut fix = majorities(scenario);
-        fix.edits.insert(0, Edit::written(key::REPL, "leaderless"));
+        fix.edits.insert(0, Edit::set(setting::REPL, Replication::Leaderless));
         return Err(Obstacle {
             reason: "This view needs a cluster without a leader.".into(),
             fix: Some(fix),
@@ -115,10 +115,10 @@ fn majorities(scenario: &Scenario) -> Choice {
         _ => (now.nodes().len() as u32).clamp(1, 3),
     };
     let majority = n / 2 + 1;
-    let replicas = (n != now.replicas()).then(|| Edit::written(key::RF, n));
+    let replicas = (n != now.replicas()).then(|| Edit::set(setting::RF, Replicas::Each(n)));
     let edits = replicas
         .into_iter()
-        .chain([Edit::written(&key::of(key::W, 1), majority), Edit::written(&key::of(key::R, 1), majority)]);
+        .chain([Edit::set(setting::W.of(1), majority), Edit::set(setting::R.of(1), majority)]);
     Choice::new(format!("Use N={n}, W={majority}, R={majority}"), edits.collect::<Vec<_>>())
 }
 
@@ -182,11 +182,8 @@ fn failures(scenario: &Scenario) -> Vec<BarItem> {
         _ => format!("{} down", several(count as u32, "node", "nodes")),
     };
     let choice = |count: usize| {
-        let ids: Vec<String> = now.nodes().iter().take(count).map(|node| node.id.to_string()).collect();
-        Choice::new(
-            label(count),
-            [Edit::written(key::DOWN, if count == 0 { "none".into() } else { ids.join("-") })],
-        )
+        let down = now.nodes().iter().take(count).map(|node| Unit::Node(node.id)).collect();
+        Choice::new(label(count), [Edit::set(setting::DOWN, down)])
     };
     let choices = (0..=now.nodes().len().min(now.replicas() as usize).min(MOST_DOWN)).map(choice).collect();
     vec![BarItem::words("With "), BarItem::list("Nodes down", &label(sets::down_nodes(scenario)), choices)]

@@ -12,7 +12,7 @@ use crate::{
 };
 use quorate_model::{
     results::Run,
-    scenario::{Cluster, Edit, Node, PlacementKind, Replicas, SchemeKind, key},
+    scenario::{Cluster, Edit, Node, PlacementKind, Replicas, SchemeKind, key, setting},
     topology::Site,
     util::{DcId, NodeId, RackId, distinct},
 };
@@ -174,7 +174,7 @@ impl System {
         if nodes < fewest {
             edits.extend(set_nodes(cluster, fewest));
         }
-        edits.push(Edit::written(key::RF, self.copies.min(nodes.max(fewest))));
+        edits.push(Edit::set(setting::RF, Replicas::Each(self.copies.min(nodes.max(fewest)))));
         edits.extend(self.settings.iter().map(|(key, value)| Edit::written(key, value)));
         edits
     }
@@ -182,11 +182,11 @@ impl System {
 
 /// Spreads `count` nodes over the racks round-robin, even if they were placed by hand before.
 fn set_nodes(cluster: &Cluster, count: u32) -> Vec<Edit> {
-    let mut edits = vec![Edit::written(key::NODES, count)];
+    let mut edits = vec![Edit::set(setting::NODES, count)];
     if cluster.rack_layout().is_none() {
         edits.extend([
-            Edit::written(key::RACKS, racks_per_dc(cluster)),
-            Edit::written(key::DCS, cluster.dcs().len()),
+            Edit::set(setting::RACKS, racks_per_dc(cluster)),
+            Edit::set(setting::DCS, cluster.dcs().len() as u32),
         ]);
         edits.extend(same_copies(cluster));
     }
@@ -218,10 +218,10 @@ pub(crate) fn node_count(cluster: &Cluster, least: u32, noun: [&str; 2]) -> BarI
 fn spread(cluster: &Cluster, racks: u32, dcs: u32) -> Vec<Edit> {
     let nodes = (cluster.nodes().len() as u32).max(racks * dcs);
     let mut edits = vec![
-        Edit::written(key::NODES, nodes),
-        Edit::written(key::AREAS, 1),
-        Edit::written(key::RACKS, racks),
-        Edit::written(key::DCS, dcs),
+        Edit::set(setting::NODES, nodes),
+        Edit::set(setting::AREAS, 1),
+        Edit::set(setting::RACKS, racks),
+        Edit::set(setting::DCS, dcs),
     ];
     if dcs as usize == cluster.dcs().len() {
         edits.retain(|edit| {
@@ -238,7 +238,10 @@ fn spread(cluster: &Cluster, racks: u32, dcs: u32) -> Vec<Edit> {
     let counts_per_dc =
         cluster.placement().counts_per_dc() || edits.contains(&Edit::Place(PlacementKind::Nts));
     if counts_per_dc && dcs as usize != cluster.dcs().len() && cluster.assigned().is_empty() {
-        edits.push(Edit::written(key::RF, cluster.copies().in_dc(cluster.dcs()[0]).clamp(1, nodes / dcs)));
+        edits.push(Edit::set(
+            setting::RF,
+            Replicas::Each(cluster.copies().in_dc(cluster.dcs()[0]).clamp(1, nodes / dcs)),
+        ));
     }
     edits
 }
@@ -259,7 +262,7 @@ fn racks(cluster: &Cluster) -> BarItem {
 fn copies(cluster: &Cluster) -> BarItem {
     const MAX: u32 = 7;
     let (nodes, dcs) = (cluster.nodes().len() as u32, cluster.dcs());
-    let edits = |copies: u32| vec![Edit::written(key::RF, copies)];
+    let edits = |copies: u32| vec![Edit::set(setting::RF, Replicas::Each(copies))];
     if cluster.placement() == PlacementKind::Redis {
         let counts = (0..MAX).filter(|replicas| nodes / (replicas + 1) >= REDIS_MASTERS);
         let noun = ["replica per master", "replicas per master"];

@@ -11,7 +11,7 @@ use crate::{
 use quorate_model::{
     quorum::Level,
     results::{Racks, Run, level_of},
-    scenario::{Cluster, Edit, key},
+    scenario::{Cluster, Edit, setting},
     util::{DcId, Unit},
 };
 
@@ -76,10 +76,15 @@ pub(super) fn list(run: &Run) -> Option<BarItem> {
             edits,
         )
     };
-    let plain = |level: Level| choice(level, client, vec![Edit::written(key::LEVEL, level.id())]);
+    let plain = |level: Level| choice(level, client, vec![Edit::set(setting::LEVEL, (level, None))]);
     let mut choices = vec![plain(Level::One)];
     if is_kafka(cluster) {
-        let edits = |count: u32| vec![Edit::written(key::LEVEL, "acks-all"), Edit::written(key::ISR, count)];
+        let edits = |count: u32| {
+            vec![
+                Edit::set(setting::LEVEL, (Level::AcksAll { min_insync: count }, None)),
+                Edit::set(setting::ISR, count),
+            ]
+        };
         choices.extend(
             [1, 2].map(|min_insync| choice(Level::AcksAll { min_insync }, client, edits(min_insync))),
         );
@@ -90,7 +95,7 @@ pub(super) fn list(run: &Run) -> Option<BarItem> {
                 choice(
                     Level::LocalQuorum(at),
                     *dc,
-                    vec![Edit::written(key::LEVEL, format!("local-quorum.{dc}"))],
+                    vec![Edit::set(setting::LEVEL, (Level::LocalQuorum(at), Some(*dc)))],
                 )
             };
             choices.extend((0..).zip(&dcs).map(local).chain([plain(Level::EachQuorum)]));

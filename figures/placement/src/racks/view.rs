@@ -16,7 +16,7 @@ use crate::{
 use quorate_model::{
     quorum::Level,
     results::{Health, Racks, Run},
-    scenario::{Edit, Pane, PlacementKind, Scenario, SchemeKind, key},
+    scenario::{Edit, Pane, PlacementKind, Replicas, Scenario, SchemeKind, key, setting},
     util::Unit,
 };
 
@@ -31,7 +31,7 @@ pub static ENTRY: Entry = Entry {
         // Keys on a ring need no racks, so nothing else would be left to draw.
         let (scenario, is_empty) = (run.scenario(), run.ring().ring_nodes().is_empty());
         if is_empty && scenario.is_drawn_as_keys() && !scenario.shows_racks() {
-            let fix = Some(Choice::new("Bring them back", [Edit::written(key::DOWN, "none")]));
+            let fix = Some(Choice::new("Bring them back", [Edit::set(setting::DOWN, Vec::new())]));
             return Err(Obstacle { reason: "All nodes are down, so no node stores a key.".into(), fix });
         }
         Ok(())
@@ -138,7 +138,8 @@ fn suggestions(run: &Run, racks: &Racks) -> Vec<Choice> {
     let (scenario, cluster) = (run.scenario(), racks.cluster());
     if racks.layout().fault().is_some() {
         let copies = cluster.nodes().len().min(3);
-        let edits = [Edit::Place(PlacementKind::Spread), Edit::written(key::RF, copies)];
+        let edits =
+            [Edit::Place(PlacementKind::Spread), Edit::set(setting::RF, Replicas::Each(copies as u32))];
         return vec![Choice::new("Spread the copies evenly", edits)];
     }
     let has_stopped = racks.count(Health::Unavailable) + racks.count(Health::Offline) > 0;
@@ -156,7 +157,7 @@ fn suggestions(run: &Run, racks: &Racks) -> Vec<Choice> {
     if racks.count(Health::Unavailable) > 0 && scenario.level() != Level::One {
         let is_kafka = Terms::of(cluster) == terms::KAFKA;
         let label = if is_kafka { "Try acks=1" } else { "Try consistency level ONE" };
-        choices.push(Choice::new(label, [Edit::written(key::LEVEL, "one")]));
+        choices.push(Choice::new(label, [Edit::set(setting::LEVEL, (Level::One, None))]));
     }
     choices.extend(other_placement(run, racks));
     choices.extend(scenario.is_about_keys().then(|| keys::toggle(scenario)));

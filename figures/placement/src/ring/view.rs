@@ -11,7 +11,9 @@ use crate::{
 use quorate_model::{
     hash::HashFn,
     results::Run,
-    scenario::{Cluster, Edit, Focus, Pane, Scenario, SchemeKind, TokenRule, key, next_name},
+    scenario::{
+        Cluster, Edit, Focus, Pane, Replicas, Scenario, SchemeKind, TokenRule, key, next_name, setting,
+    },
     util::{Count, Unit},
 };
 
@@ -114,14 +116,14 @@ fn bar(scenario: &Scenario) -> Vec<BarItem> {
         let counts = [1, 2, 3, 4, 8, 16, 32, 64, 128, 256, 1_024];
         items.extend([
             BarItem::numbers(("Tokens per node", ["token", "tokens"]), now.vnodes(), counts, |count| {
-                vec![Edit::written(key::VNODES, count)]
+                vec![Edit::set(setting::VNODES, count)]
             }),
             words(" each, "),
         ]);
     }
     let copies = 1..=(now.nodes().len() as u32).min(7);
     items.push(BarItem::numbers(("Copies", ["copy", "copies"]), now.replicas(), copies, |count| {
-        vec![Edit::written(key::RF, count)]
+        vec![Edit::set(setting::RF, Replicas::Each(count))]
     }));
     items.push(BarItem::Compare(Comparing::Start(crate::keys::toggle(scenario).edits)));
     items.push(BarItem::Primary(Choice::new(format!("+ Add {}", short(&next_name(now))), [Edit::AddNode])));
@@ -207,7 +209,7 @@ fn why(run: &Run) -> Option<String> {
 fn with_ring(run: &Run) -> Choice {
     let is_change = run.scenario().now() != run.scenario().before();
     let label = if is_change { "Replay with a hash ring" } else { "Use a hash ring" };
-    Choice::new(label, [Edit::Replay(key::SCHEME, "ring".into())])
+    Choice::new(label, [Edit::replay(setting::SCHEME, SchemeKind::Ring)])
 }
 
 /// Suggests switching from random to balanced tokens, in examples about Cassandra.
@@ -216,8 +218,9 @@ fn balance(run: &Run) -> Option<Choice> {
     let is_random =
         now.token_rule() == TokenRule::Hashed && !now.has_given_tokens() && run.modulo().is_none();
     let is_offered = scenario.focus() == Some(Focus::Balance) && now.hash() == HashFn::Murmur3Cassandra;
-    (is_offered && is_random)
-        .then(|| Choice::new("Balance the tokens, like Cassandra 4", [Edit::written(key::ALLOC, "balanced")]))
+    (is_offered && is_random).then(|| {
+        Choice::new("Balance the tokens, like Cassandra 4", [Edit::set(setting::ALLOC, TokenRule::BALANCED)])
+    })
 }
 
 /// Replays the change with a different token count: one per node if nodes now have many, and many if they have few.
@@ -226,7 +229,7 @@ fn other_token_count(run: &Run) -> Choice {
         if run.scenario().now().vnodes() > 8 { (1, "1 token") } else { (256, "256 tokens") };
     let is_change = run.scenario().now() != run.scenario().before();
     let act = if is_change { "Replay" } else { "Try it" };
-    Choice::new(format!("{act} with {tokens} per node"), [Edit::Replay(key::VNODES, count.to_string())])
+    Choice::new(format!("{act} with {tokens} per node"), [Edit::replay(setting::VNODES, count)])
 }
 
 /// Suggests starting a stopped node. If there is none, suggests stopping the node that owns the most, but not one that was just

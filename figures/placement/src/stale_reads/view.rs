@@ -9,8 +9,7 @@ use crate::{
 };
 use quorate_model::{
     results::Run,
-    scenario::{Edit, LatencySource, Pane, Scenario, key},
-    util::Named,
+    scenario::{Edit, LatencySource, Pane, Scenario, key, setting},
 };
 use text::QUANTILE;
 
@@ -102,7 +101,7 @@ fn check(run: &Run) -> Result<(), Obstacle> {
     StalenessQuestion::new(run.scenario()).map(drop).map_err(|why| {
         let start = StalenessQuestion::START;
         let label = text::label_in(run.scenario().vocabulary(), start);
-        let fix = Choice::new(format!("Use {label}"), [Edit::written(key::WARS, start.id())]);
+        let fix = Choice::new(format!("Use {label}"), [Edit::set(setting::WARS, Some(start))]);
         Obstacle { reason: cannot(&why), fix: Some(fix) }
     })
 }

@@ -11,13 +11,12 @@ use crate::{
 use quorate_model::{
     protocol::consensus::{Algorithm, ChangeMethod, Entry, Payload, Position, PreVote, ReadMethod, ServerId},
     real_systems::consensus::{self, RaftSettings},
-    scenario::{Edit, Scenario, ScriptLine, key},
-    util::limit,
+    scenario::{Edit, Scenario, ScriptLine, key, setting},
+    util::{MILLISECOND_NS, limit},
 };
 
-fn set(label: &str, key: &str, value: &str) -> Choice {
-    Choice::new(label, [Edit::written(key, value)])
-}
+/// The election timeouts of Raft's paper.
+const USUAL_TIMEOUTS_NS: [u64; 2] = [150 * MILLISECOND_NS, 300 * MILLISECOND_NS];
 
 /// A choice that adds a line to the script. `verb` is in address syntax. The run gets longer if the effects need more time.
 fn event(story: &Story, label: String, at_ns: u64, verb: &str) -> Option<Choice> {
@@ -29,8 +28,8 @@ fn event(story: &Story, label: String, at_ns: u64, verb: &str) -> Option<Choice>
     let is_request = line.verb.request_options().is_some();
     let needed_ns =
         at_ns + if is_request { rules.timeout_ns[0] } else { rules.loyalty_ns() + rules.timeout_ns[1] };
-    let until = (needed_ns > experiment.until_ns())
-        .then(|| Edit::written(key::UNTIL, format!("{}ns", needed_ns.min(limit::SIM_NS))));
+    let until =
+        (needed_ns > experiment.until_ns()).then(|| Edit::set(setting::UNTIL, needed_ns.min(limit::SIM_NS)));
     Some(Choice::new(label, until.into_iter().chain([Edit::AddLine(line)]).collect::<Vec<_>>()))
 }
 
@@ -39,8 +38,8 @@ fn shuffle(story: &Story) -> Choice {
     let (scenario, rules) = (&story.scenario, story.rules());
     let needed_ns = (story.last_fault_ns() + rules.loyalty_ns() + 3 * rules.timeout_ns[1]).min(limit::SIM_NS);
     let is_short = rules.timeout_ns[0] < rules.timeout_ns[1] && needed_ns > scenario.experiment().until_ns();
-    let until = is_short.then(|| Edit::written(key::UNTIL, format!("{needed_ns}ns")));
-    let seed = Edit::written(key::SEED, scenario.now().seed().wrapping_add(1));
+    let until = is_short.then(|| Edit::set(setting::UNTIL, needed_ns));
+    let seed = Edit::set(setting::SEED, scenario.now().seed().wrapping_add(1));
     Choice::new("Shuffle the timeouts", until.into_iter().chain([seed]).collect::<Vec<_>>())
 }
 
@@ -58,11 +57,11 @@ fn crash_leader(story: &Story, at_ns: u64) -> Option<Choice> {
 pub(super) fn bar(story: &Story) -> Vec<BarItem> {
     let (words, setting) = (BarItem::words, |key: &str| BarItem::Setting(key.into()));
     let has_reads = story.trace().operations.iter().any(|op| !op.kind.is_write());
-    let rival = |value| vec![Edit::written(key::RIVAL, value)];
+    let rival = |is_shown| vec![Edit::set(setting::RIVAL, is_shown)];
     let compare = BarItem::Compare(if story.has_rival() {
-        Comparing::Stop(rival("off"))
+        Comparing::Stop(rival(false))
     } else {
-        Comparing::Start(rival("on"))
+        Comparing::Start(rival(true))
     });
     let servers = sentence::nodes(&story.scenario, ["node", "nodes"]);
     let shuffle = BarItem::Button(Choice { label: "Shuffle".into(), ..shuffle(story) });
@@ -93,8 +92,8 @@ pub(super) fn bar(story: &Story) -> Vec<BarItem> {
 /// The two ways to read in Paxos and Zab.
 fn reads(story: &Story) -> BarItem {
     let choices = vec![
-        set(dialect::of(story.run().algorithm).fresh_reads, "read", "index"),
-        set("use any node", "read", "stale"),
+        Choice::set(dialect::of(story.run().algorithm).fresh_reads, setting::READ, ReadMethod::Index),
+        Choice::set("use any node", setting::READ, ReadMethod::Stale),
     ];
     BarItem::List {
         label: "Reads".into(),
@@ -115,19 +114,19 @@ pub fn systems(scenario: &Scenario) -> BarItem {
                 .min(limit::SIM_NS)
         };
         let experiment = scenario.experiment();
-        let lines: Vec<String> = experiment
+        let lines: Vec<ScriptLine> = experiment
             .script_lines()
             .iter()
-            .map(|line| ScriptLine { at_ns: stretched(line.at_ns), ..line.clone() }.line())
+            .map(|line| ScriptLine { at_ns: stretched(line.at_ns), ..line.clone() })
             .collect();
-        let times = [("until", experiment.until_ns()), ("timeout", experiment.timeout_ns())];
-        let times = times.map(|(key, ns)| Edit::written(key, format!("{}ns", stretched(ns))));
-        let script = (!lines.is_empty()).then(|| Edit::written(key::DO, lines.join("_")));
+        let times = [(setting::UNTIL, experiment.until_ns()), (setting::TIMEOUT, experiment.timeout_ns())];
+        let times = times.map(|(key, ns)| Edit::set(key, stretched(ns)));
+        let script = (!lines.is_empty()).then(|| Edit::set(setting::DO, lines));
         let edits = Edit::of_raft(system)
             .into_iter()
             .chain(times)
             .chain(script)
-            .chain([Edit::written(key::THEN, "auto"), Edit::written(key::AT, "end")]);
+            .chain([Edit::set(setting::THEN, None), Edit::set(setting::AT, None)]);
         Some(Choice::new(format!("Settings of {}", system.name), edits.collect::<Vec<_>>()))
     };
     let mut choices: Vec<Choice> = consensus::SETTINGS.iter().filter_map(choice).collect();
@@ -156,50 +155,59 @@ pub(super) fn suggestions(story: &Story) -> Vec<Choice> {
         .and_then(|id| power(story, id, end_ns));
     let follower = story.running(end_ns).iter().filter(|id| story.leader(end_ns) != Some(*id)).last();
     let choices = match Ending::of(story) {
-        _ if story.has_rival() => [Some(set(&story.say("Show only Raft"), "rival", "off")), None],
+        _ if story.has_rival() => {
+            [Some(Choice::set(story.say("Show only Raft"), setting::RIVAL, false)), None]
+        }
         Ending::StaleRead(_) => [
             (rules.reads == ReadMethod::Lease && story.has_drift())
-                .then(|| set("Repair the clock", "drift", "none")),
-            (story.run().algorithm == Algorithm::Raft || rules.reads == ReadMethod::Stale)
-                .then(|| set(&capital(dialect::of(story.run().algorithm).fresh_reads), "read", "index")),
+                .then(|| Choice::new("Repair the clock", [Edit::written(key::DRIFT, "none")])),
+            (story.run().algorithm == Algorithm::Raft || rules.reads == ReadMethod::Stale).then(|| {
+                Choice::set(
+                    capital(dialect::of(story.run().algorithm).fresh_reads),
+                    setting::READ,
+                    ReadMethod::Index,
+                )
+            }),
         ],
         Ending::Repeated(_) if scenario.modes()[0].leader.is_idempotent => {
-            [Some(set("Turn sessions off", "once", "off")), None]
+            [Some(Choice::set("Turn sessions off", setting::ONCE, false)), None]
         }
-        Ending::Repeated(_) => [Some(set("Turn sessions on", "once", "on")), None],
-        Ending::NeverLed | Ending::Duel(_) if scenario.setting(key::TIMER) != "150ms.300ms" => {
-            [Some(set("Wait 150 to 300 ms", "timer", "150ms.300ms")), None]
+        Ending::Repeated(_) => [Some(Choice::set("Turn sessions on", setting::ONCE, true)), None],
+        Ending::NeverLed | Ending::Duel(_) if scenario.get(setting::TIMER) != USUAL_TIMEOUTS_NS => {
+            [Some(Choice::set("Wait 150 to 300 ms", setting::TIMER, USUAL_TIMEOUTS_NS)), None]
         }
         Ending::NeverLed | Ending::NoMajority if repair.is_some() || restart.is_some() => [repair, restart],
         Ending::NeverLed | Ending::NoMajority | Ending::Leaderless(_) => {
-            let longer = set(
+            let longer = Choice::set(
                 "Run longer",
-                "until",
-                &format!("{}ns", (2 * scenario.experiment().until_ns()).min(limit::SIM_NS)),
+                setting::UNTIL,
+                (2 * scenario.experiment().until_ns()).min(limit::SIM_NS),
             );
             [Some(longer), repair.or(restart)]
         }
         Ending::Stranded(_) => [
             repair.or_else(|| crash_leader(story, end_ns)),
-            Some(set("Compare with semi-synchronous", "rival", "on")),
+            Some(Choice::set("Compare with semi-synchronous", setting::RIVAL, true)),
         ],
         Ending::Disturbed(..)
             if rules.pre_vote == PreVote::Off && story.run().algorithm == Algorithm::Raft =>
         {
-            [Some(set("Turn PreVote on", "prevote", "on")), None]
+            [Some(Choice::set("Turn PreVote on", setting::PREVOTE, PreVote::On)), None]
         }
-        Ending::HeldBack(_) => [Some(set("Turn PreVote off", "prevote", "off")), None],
+        Ending::HeldBack(_) => [Some(Choice::set("Turn PreVote off", setting::PREVOTE, PreVote::Off)), None],
         Ending::Changed if rules.change == ChangeMethod::Single => {
-            [Some(set("Use joint consensus", "change", "joint")), None]
+            [Some(Choice::set("Use joint consensus", setting::CHANGE, ChangeMethod::Joint)), None]
         }
-        Ending::Changed => [Some(set("Change one node at a time", "change", "single")), None],
+        Ending::Changed => {
+            [Some(Choice::set("Change one node at a time", setting::CHANGE, ChangeMethod::Single)), None]
+        }
         Ending::Elected(_) if restart.is_some() => {
             [follower.and_then(|id| power(story, id, end_ns)), restart]
         }
         Ending::Elected(_) => [
             crash_leader(story, end_ns),
             (rules.timeout_ns[0] < rules.timeout_ns[1] && story.run().algorithm == Algorithm::Raft)
-                .then(|| set("Make all timeouts equal", "timer", "200ms")),
+                .then(|| Choice::set("Make all timeouts equal", setting::TIMER, [200 * MILLISECOND_NS; 2])),
         ],
         _ => [repair.or(restart), crash_leader(story, end_ns)],
     };

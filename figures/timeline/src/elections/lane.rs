@@ -14,7 +14,7 @@ use crate::{
 };
 use quorate_model::{
     protocol::consensus::{self, Algorithm, Entry, Payload},
-    scenario::{Edit, Scenario, key},
+    scenario::{Edit, Scenario, setting},
     trace::{ActorAt, MessageAt, Moment, OpAt},
     util::{NodeId, OrderBy},
 };
@@ -109,7 +109,7 @@ impl FirstGrip {
         if node == self.node {
             Move::STAY
         } else {
-            Move::Edit(vec![Edit::written(key::FIRST, node)], Some(Part::Knob(self.ruler.lane, 0)))
+            Move::Edit(vec![Edit::set(setting::FIRST, Some(node))], Some(Part::Knob(self.ruler.lane, 0)))
         }
     }
 }
@@ -145,7 +145,7 @@ impl TimerGrip {
         if at_ns == self.end_ns {
             Move::STAY
         } else {
-            Move::of(Edit::written(key::TIMER, format!("{shortest_ns}ns.{longest_ns}ns")))
+            Move::of(Edit::set(setting::TIMER, [shortest_ns, longest_ns]))
         }
     }
 }

@@ -14,10 +14,12 @@ use crate::{
     view::Results,
 };
 use quorate_model::{
+    failure_detector::Detector,
     metrics::Spans,
     protocol::consensus::{ServerId, Servers},
+    protocol::leader_follower::{Ack, Waits},
     results::Played,
-    scenario::{Edit, Pane, Scenario, key},
+    scenario::{Edit, Pane, Replication, Scenario, setting},
     trace::{ActorAt, EventKind, MessageAt, OpAt, OpKind, Trace},
     util::limit,
 };
@@ -100,17 +102,14 @@ impl Story {
         let first = self.winners().next().map_or(0, |winner| winner.server);
         let heartbeat_ns = self.scenario.raft_heartbeat_ns();
         let edits = [
-            Edit::written(key::REPL, "leader"),
-            Edit::written(key::ACK, "semi.1"),
-            Edit::written(key::FIRST, self.node(first)),
-            Edit::written(key::BEAT, format!("{heartbeat_ns}ns")),
-            Edit::written(key::ANSWER, format!("{heartbeat_ns}ns")),
+            Edit::set(setting::REPL, Replication::Leader),
+            Edit::set(setting::ACK, Ack::durable(Waits::Any(1))),
+            Edit::set(setting::FIRST, Some(self.node(first))),
+            Edit::set(setting::BEAT, heartbeat_ns),
+            Edit::set(setting::ANSWER, heartbeat_ns),
             // Raft's clients keep looking for a leader, so let these clients retry too.
-            Edit::written(
-                key::RETRY,
-                format!("{}.{heartbeat_ns}ns", self.scenario.experiment().retries().max(5)),
-            ),
-            Edit::written(key::DETECT, format!("timeout.{}ns", self.rules().timeout_ns[0])),
+            Edit::set(setting::RETRY, (self.scenario.experiment().retries().max(5), heartbeat_ns)),
+            Edit::set(setting::DETECT, Detector::Timeout(self.rules().timeout_ns[0])),
         ];
         self.scenario.with_edits(&edits)
     }

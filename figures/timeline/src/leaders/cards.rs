@@ -14,7 +14,7 @@ use crate::{
 use quorate_kit::shapes::{Look, SMALL, Server, bold, disc, outlined, ring, slab, text as centred};
 use quorate_model::{
     consistency::Merge,
-    scenario::{Edit, key},
+    scenario::{Edit, setting},
     storage::conflict::Conflict,
     trace::Outcome,
     util::distinct,
@@ -64,8 +64,7 @@ pub(super) fn board(comparison: &Comparison, width: f64) -> Option<Board> {
 /// A choice that switches to a card's rule and plays its run from just before the first conflict.
 fn replay(run: &RuleRun, edits: &[Edit]) -> Choice {
     let conflict = run.shown().find(|merge| !merge.rivals.is_empty() && !edits.is_empty());
-    let go_back =
-        conflict.map(|merge| Edit::written(key::AT, format!("{}ns", merge.at_ns.saturating_sub(1))));
+    let go_back = conflict.map(|merge| Edit::set(setting::AT, Some(merge.at_ns.saturating_sub(1))));
     Choice::new(describe(run.rule()).title, edits.iter().cloned().chain(go_back).collect::<Vec<_>>())
 }
 

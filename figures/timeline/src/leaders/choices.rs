@@ -9,7 +9,7 @@ use crate::{
 };
 use quorate_model::{
     protocol::multi_leader::Clock,
-    scenario::{Edit, RequestOptions, Scenario, ScriptLine, Text, Verb, key},
+    scenario::{Edit, RequestOptions, Scenario, ScriptLine, Text, Verb, key, setting},
     storage::conflict::Conflict,
     trace::{Actor, OpKind},
     util::{ClientId, Named, Unit, distinct, limit},
@@ -99,7 +99,7 @@ fn keys(run: &RuleRun) -> Option<BarItem> {
     let chosen = keys.iter().position(|key| Some(*key) == run.key).filter(|_| keys.len() > 1)?;
     let choice = |key| {
         let key = Text::new(run.trace().texts.get(key)).ok()?;
-        Some(Choice::new(format!("key {key}"), [Edit::written(key::PICK, key.escaped())]))
+        Some(Choice::new(format!("key {key}"), [Edit::set(setting::PICK, Some(key.clone()))]))
     };
     Some(BarItem::List {
         label: "Key".into(),
@@ -110,7 +110,6 @@ fn keys(run: &RuleRun) -> Option<BarItem> {
 
 pub(super) fn suggestions(comparison: &Comparison) -> Vec<Choice> {
     let run = &comparison.chosen;
-    let set = |label: &str, key, value| Some(Choice::new(label, [Edit::written(key, value)]));
     let card = |at: usize| {
         let (other, edits) = comparison.cards().get(at)?;
         (!edits.is_empty()).then(|| Choice::new(describe(other.rule()).title, edits.clone()))
@@ -122,14 +121,16 @@ pub(super) fn suggestions(comparison: &Comparison) -> Vec<Choice> {
     let repair = ends_split(run).then(|| repair(run));
     let choices = match run.ending() {
         Ending::ClaimedTwice(_) | Ending::Halted(..) if has_same_ids => {
-            [set("Take turns with ids", "offset", "on"), None]
+            [Some(Choice::set("Take turns with ids", setting::OFFSET, true)), None]
         }
         Ending::ClaimedTwice(_) => [home, None],
-        Ending::Lost(_, merge) if merge.rivals.is_empty() && rules.clock == Clock::Wall => {
-            [set("Use hybrid clocks", "clock", "hybrid"), set("Use Lamport clocks", "clock", "lamport")]
-        }
+        Ending::Lost(_, merge) if merge.rivals.is_empty() && rules.clock == Clock::Wall => [
+            Some(Choice::set("Use hybrid clocks", setting::CLOCK, Clock::Hybrid)),
+            Some(Choice::set("Use Lamport clocks", setting::CLOCK, Clock::Lamport)),
+        ],
         Ending::Lost(..) if run.rule() == Conflict::Lww => [
-            set("Correct the clock", "skew", "none").filter(|_| is_skewed && run.depends_on_clocks()),
+            (is_skewed && run.depends_on_clocks())
+                .then(|| Choice::new("Correct the clock", [Edit::written(key::SKEW, "none")])),
             keep_both,
         ],
         Ending::Lost(..) | Ending::Miscounted { .. } => [crdt, None],
@@ -146,15 +147,13 @@ fn ends_split(run: &RuleRun) -> bool {
 }
 
 fn longer(run: &RuleRun) -> Edit {
-    Edit::written(key::UNTIL, format!("{}ns", (2 * run.scenario.experiment().until_ns()).min(limit::SIM_NS)))
+    Edit::set(setting::UNTIL, (2 * run.scenario.experiment().until_ns()).min(limit::SIM_NS))
 }
 
 /// A choice that repairs the network at the end of the run, and goes on.
 fn repair(run: &RuleRun) -> Choice {
     let mut repair = adding("Repair the link", run.trace().end_ns, Verb::Heal(None));
-    repair
-        .edits
-        .push(Edit::written(key::UNTIL, format!("{}ns", (3 * run.trace().end_ns).min(limit::SIM_NS))));
+    repair.edits.push(Edit::set(setting::UNTIL, (3 * run.trace().end_ns).min(limit::SIM_NS)));
     repair
 }
 

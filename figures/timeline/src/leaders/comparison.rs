@@ -12,7 +12,7 @@ use quorate_model::{
     consistency::Merge,
     metrics::Spans,
     results::{Played, Runner, engine},
-    scenario::{Edit, Pane, Scenario, Verb, key},
+    scenario::{Edit, Pane, Scenario, Verb, setting},
     storage::conflict::Conflict,
     trace::{ActorAt, Arrival, TextAt, VersionAt},
     util::OrderBy,
@@ -96,7 +96,7 @@ impl Comparison {
             if matches!(run.ending(), Ending::Unsettled | Ending::Unanswered(_))
                 && chosen.merges().is_settled()
             {
-                let longer = Edit::written(key::UNTIL, format!("{}ns", 2 * scenario.experiment().until_ns()));
+                let longer = Edit::set(setting::UNTIL, 2 * scenario.experiment().until_ns());
                 if let Ok(scenario) = run.scenario.with_edit(&longer) {
                     run = RuleRun::new(&scenario)?;
                     edits.push(longer);

@@ -8,7 +8,7 @@ use crate::{
 use quorate_model::{
     quorum::Level,
     real_systems::{SystemConfig, SystemSetting},
-    scenario::{Control, Edit, Load, Mode, Replication, Scenario, Setting, Verb, key},
+    scenario::{Control, Edit, Load, Mode, Replicas, Replication, Scenario, Setting, Verb, key, setting},
     util::{NodeId, OrderBy, distinct, limit},
 };
 
@@ -243,7 +243,7 @@ pub fn with_nodes(scenario: &Scenario, count: u32) -> Vec<Edit> {
 
 /// The edits that change the number of copies, on these nodes. W and R shrink if they must.
 fn with_copies(scenario: &Scenario, nodes: &[NodeId], count: u32) -> Vec<Edit> {
-    let mut edits = vec![Edit::written(key::RF, count)];
+    let mut edits = vec![Edit::set(setting::RF, Replicas::Each(count))];
     let table = (1..).zip(scenario.now().assigned()).map(|(number, replicas): (u32, _)| {
         let (kept, others) = (
             replicas.iter().filter(|id| nodes.contains(id)),

@@ -35,10 +35,7 @@ use quorate_figures::{
     text::instant,
     view::View,
 };
-use quorate_model::{
-    scenario::{DiagramKind, Edit, Scenario, Text, Theme, key},
-    util::Named,
-};
+use quorate_model::scenario::{DiagramKind, Edit, Scenario, Text, Theme, key, setting};
 use site::Site;
 use std::cell::RefCell;
 use wasm_bindgen::JsCast;
@@ -213,8 +210,8 @@ fn input(target: Option<EventTarget>) -> Option<HtmlInputElement> {
 
 /// A copy of the scenario with the theme chosen for sharing. It names the stage, which a widget only shows on request.
 fn for_posts(scenario: &Scenario, theme: Theme) -> Scenario {
-    let stage = is_on_stage(scenario).then(|| Edit::written(key::PICTURE, "stage"));
-    let edits = [Edit::written(key::THEME, theme.id())].into_iter().chain(stage);
+    let stage = is_on_stage(scenario).then(|| Edit::set(setting::PICTURE, DiagramKind::Stage));
+    let edits = [Edit::set(setting::THEME, theme)].into_iter().chain(stage);
     edits.fold(scenario.clone(), |scenario, edit| scenario.with_edit(&edit).unwrap_or(scenario))
 }
 

@@ -24,7 +24,7 @@ use quorate_figures::{
     challenge::{self, Attack, Challenge, Check, Condition, Judge, Progress},
     text::{anchor, capital, counted},
 };
-use quorate_model::scenario::{Edit, Scenario, key};
+use quorate_model::scenario::{Edit, Scenario, setting};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -58,8 +58,13 @@ struct PlayProps {
 }
 
 /// The action that shows a scenario during the challenge, from an instant on.
-pub(super) fn showing(challenge: &Challenge, scenario: Scenario, now: &Scenario, at: &str) -> Action {
-    let look = now.with_edits(&[Edit::written(key::AT, at), Edit::written(key::FOLLOW, "none")]);
+pub(super) fn showing(
+    challenge: &Challenge,
+    scenario: Scenario,
+    now: &Scenario,
+    at_ns: Option<u64>,
+) -> Action {
+    let look = now.with_edits(&[Edit::set(setting::AT, at_ns), Edit::set(setting::FOLLOW, None)]);
     Action::Move(Shared::new(challenge.posed(scenario, look.as_ref().unwrap_or(now))))
 }
 
@@ -120,12 +125,8 @@ fn use_siege(challenge: &Rc<Challenge>, design: &Scenario, page: &ChallengeProps
             || report.set(Siege::Running(progress.condition.get(), progress.search.borrow().tally().total()));
         let Some(checks) = slices.run(work, tell).await else { return };
         if let Some(story) = checks.last().and_then(|check| check.show.clone()) {
-            let at = if story.experiment().script_lines().is_empty() || browser::prefers_reduced_motion() {
-                "end"
-            } else {
-                "0"
-            };
-            dispatch.emit(showing(&own, story, shown.scenario(), at));
+            let plays = !story.experiment().script_lines().is_empty() && !browser::prefers_reduced_motion();
+            dispatch.emit(showing(&own, story, shown.scenario(), plays.then_some(0)));
             // On a phone, the picture is below the card.
             browser::scroll_to(".quorate.challenge .board");
         }
@@ -229,7 +230,7 @@ fn Play(PlayProps { challenge, page: page @ ChallengeProps { state, dispatch, pl
     };
     let go = |to: &Scenario| {
         let (challenge, to, now) = (Rc::clone(challenge), to.clone(), state.clone());
-        dispatch.reform(move |_| showing(&challenge, to.clone(), now.scenario(), "end"))
+        dispatch.reform(move |_| showing(&challenge, to.clone(), now.scenario(), None))
     };
     let (is_attacked, has_acted) = (is_attacked(challenge), state.can_undo() || siege != Siege::NotStarted);
     // It is one button throughout, so that it keeps the focus.

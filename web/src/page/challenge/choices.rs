@@ -38,7 +38,7 @@ fn on_choice(ChoicesProps { challenge, design, page }: &ChoicesProps, at: usize)
         let mut options = challenge.options(&design);
         options[at] = event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok();
         Some(match challenge.design(&options, &design) {
-            Ok(next) => showing(&challenge, next, state.scenario(), "end"),
+            Ok(next) => showing(&challenge, next, state.scenario(), None),
             Err(foul) => Action::Refuse(challenge::foul(&challenge, &foul)),
         })
     })

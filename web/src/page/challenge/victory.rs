@@ -7,7 +7,7 @@ use crate::{
 };
 use gloo_timers::callback::Timeout;
 use quorate_figures::challenge::{self, Bout, Challenge, Check};
-use quorate_model::scenario::{Edit, Scenario, key};
+use quorate_model::scenario::{DiagramKind, Edit, Scenario, setting};
 use std::rc::Rc;
 use yew::{platform::spawn_local, prelude::*};
 
@@ -34,7 +34,7 @@ pub(super) fn replayed(checks: &[Check], shown: &Scenario) -> Option<usize> {
 
 /// True for a player who has broken a cluster on the stage. They watch their own attack.
 fn is_own_attack(challenge: &Challenge) -> bool {
-    challenge.terms.allows_faults() && challenge.start.setting(key::PICTURE) == "stage"
+    challenge.terms.allows_faults() && challenge.start.get(setting::PICTURE) == DiagramKind::Stage
 }
 
 /// The words for the way back to the picture, which say what it will play.
@@ -106,10 +106,10 @@ fn use_replays(props: &VictoryProps) -> Html {
             let bout = bouts(&checks).nth(at).map(|it| it.run.clone());
             let has_events = |run: &Scenario| !run.experiment().script_lines().is_empty();
             let plays = is_moving && bout.as_ref().map_or(is_own_attack, has_events);
-            let picture = if plays { "stage".into() } else { challenge.start.setting(key::PICTURE) };
-            let look = now.with_edit(&Edit::written(key::PICTURE, picture));
+            let picture = if plays { DiagramKind::Stage } else { challenge.start.get(setting::PICTURE) };
+            let look = now.with_edit(&Edit::set(setting::PICTURE, picture));
             let run = bout.unwrap_or_else(|| design.clone());
-            showing(&challenge, run, look.as_ref().unwrap_or(&now), if plays { "0" } else { "end" })
+            showing(&challenge, run, look.as_ref().unwrap_or(&now), plays.then_some(0))
         })
     };
     let at_ns = use_context::<Instant>().map_or(u64::MAX, |Instant(ns)| ns);

@@ -13,7 +13,7 @@ use quorate_figures::{
     notation::Question,
     picture::Element,
 };
-use quorate_model::scenario::{Edit, Scenario, key};
+use quorate_model::scenario::{DiagramKind, Edit, Scenario, setting};
 use std::{
     cell::{Cell, RefCell},
     rc::Rc,
@@ -96,5 +96,5 @@ fn pressed(event: &MouseEvent) -> Option<(String, String)> {
 
 /// The address of the open row's story, on the stage.
 fn story_on_stage(survey: &Survey) -> Option<String> {
-    Some(survey.story()?.with_edit(&Edit::written(key::PICTURE, "stage")).ok()?.params())
+    Some(survey.story()?.with_edit(&Edit::set(setting::PICTURE, DiagramKind::Stage)).ok()?.params())
 }

@@ -10,7 +10,7 @@ use crate::{
     },
 };
 use quorate_figures::{picture::Part, view::Choice};
-use quorate_model::scenario::{Edit, ScriptLine, Verb, key};
+use quorate_model::scenario::{Edit, ScriptLine, Verb, setting};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -38,7 +38,7 @@ pub(super) fn on_key(
                     .for_each(|choice| dispatch.emit(Action::Edits(choice.edits.into())));
             }
             ("n", _) if has_controls => {
-                dispatch.emit(Action::Edit(Edit::written(key::SEED, browser::fresh_seed())));
+                dispatch.emit(Action::Edit(Edit::set(setting::SEED, browser::fresh_seed())));
             }
             ("f", _) => event
                 .target_dyn_into::<Element>()

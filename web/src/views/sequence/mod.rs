@@ -32,7 +32,7 @@ use quorate_figures::{
     timeline::{Lane, SequenceView, editor::ADDITIONS, text},
     view::Results,
 };
-use quorate_model::scenario::{Edit, key};
+use quorate_model::scenario::{Edit, setting};
 use rows::{Rows, use_told};
 use yew::prelude::*;
 
@@ -134,7 +134,7 @@ fn Sequence(SequenceProps { edition, view: props, choice }: &SequenceProps) -> H
             if let Some(chart) = chart { { draw_section(chart) } } else if let Some(told) = &told {
                 if told.has_tabs { { lane_tabs(told.lane) } }
                 <Rows told={told.clone()} {at_ns} is_secret={playing.is_introducing || props.is_presenting()} landing_ns={hint.and_then(|_| told.landing_ns(&results))} scrolls={room.height.is_some_and(|height| told.diagram.size.1 > height)} />
-                if is_editable && scenario.followed_line().is_some() { <button type="button" name="main-story" onclick={on_click(&props.dispatch, Action::Edit(Edit::written(key::FOLLOW, "none")))}>{ "Back to the main story" }</button> }
+                if is_editable && scenario.followed_line().is_some() { <button type="button" name="main-story" onclick={on_click(&props.dispatch, Action::Edit(Edit::set(setting::FOLLOW, None)))}>{ "Back to the main story" }</button> }
             } else if let Some(scene) = &scene {
                 <Diagram scene={scene.clone()} {at_ns} is_secret={playing.is_introducing} {is_invited} is_held={hint.is_some()} has_numbers={props.tab() == Some(Tab::Why)} {pointed} />
                 if SequenceView::zoom_ns(&results).is_some() { { button("whole-run", "", "Show the whole run".into(), false, props.look(|sight, _| sight.zoom_ns = None)) } }

@@ -19,7 +19,7 @@ use quorate_figures::{
     },
     view::Results,
 };
-use quorate_model::scenario::{Edit, key};
+use quorate_model::scenario::{DiagramKind, Edit, setting};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -119,11 +119,11 @@ impl Told {
             };
             match part {
                 Part::Event(_, line) if is_new(line) => {
-                    dispatch.emit(Action::Edit(Edit::written(key::FOLLOW, line + 1)));
+                    dispatch.emit(Action::Edit(Edit::set(setting::FOLLOW, Some(line + 1))));
                 }
                 Diagram::ALL_ROWS => on_all_rows.emit(()),
                 Part::Fold(number) => {
-                    dispatch.emit(Action::Edit(Edit::written(key::PICTURE, "scale")));
+                    dispatch.emit(Action::Edit(Edit::set(setting::PICTURE, DiagramKind::Scale)));
                     on_zoom.emit(told.diagram.window_ns(number as usize - 1));
                 }
                 _ => return false,

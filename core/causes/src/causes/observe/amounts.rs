@@ -12,7 +12,7 @@ use quorate_model::{
     quorum::Level,
     resharding::{self, Audit, MoveRun},
     results::{Engines, Health, Run},
-    scenario::{Edit, Pane, Scenario, SchemeKind, key},
+    scenario::{Edit, OldTable, Pane, Scenario, SchemeKind, Show, setting},
     transactions::{ANN, BEN, Ending, PaymentRun},
 };
 
@@ -47,7 +47,8 @@ pub static MOVING: Observer = Observer {
     cures: |scenario| {
         let slower = ("move", (scenario.load().move_mb_per_s / 10).max(1).to_string());
         let faster = ("replay", (scenario.moving().replay_rate.saturating_mul(4)).to_string());
-        let fence = (scenario.setting(key::OLD_TABLE) == "unfenced").then(|| ("old-table", "fenced".into()));
+        let fence =
+            (scenario.get(setting::OLD_TABLE) == OldTable::Unfenced).then(|| ("old-table", "fenced".into()));
         fence
             .into_iter()
             .chain([("verify", "before".into()), ("cutover", "1s".into()), slower, faster])
@@ -163,7 +164,7 @@ pub(super) fn of_move(run: &MoveRun) -> Observation {
 }
 
 fn racks(scenario: &Scenario, _: usize) -> Option<Observation> {
-    let run = Run::with(Engines::RACKS, scenario.with_edit(&Edit::written(key::SHOW, "racks")).ok()?);
+    let run = Run::with(Engines::RACKS, scenario.with_edit(&Edit::set(setting::SHOW, Show::RACKS)).ok()?);
     let racks = run.racks().filter(|racks| !racks.is_empty() && racks.layout().fault().is_none())?;
     let stopped = racks.count(Health::Offline) + racks.count(Health::Unavailable);
     Some(observation([(FactKind::Stopped, stopped.into())], 0, 100 * racks.len() as u64))

@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 use quorate_model::{
     consistency,
     results::Simulation,
-    scenario::{Edit, Scenario, key},
+    scenario::{Edit, Scenario, Show, setting},
     trace::{Ended, Operation, Trace},
     util::{Random, SECOND_NS, limit},
 };
@@ -95,7 +95,7 @@ impl Reviewer<'_> {
             faults(self.scenario, self.baseline, &[down], &Timeline::uncut(crash_ns, down.to_ns));
         faults.retain(|line| line.at_ns <= until_ns);
         let run = with_writes(self.scenario, &starts, faults, until_ns, timeout_ns);
-        run.with_edit(&Edit::written(key::SHOW, "time")).unwrap_or(run)
+        run.with_edit(&Edit::set(setting::SHOW, Show::TIME)).unwrap_or(run)
     }
 }
 

@@ -13,10 +13,10 @@ pub use check::FaultProperty;
 
 use super::{Ending, Level, Phase, PlantedBug, Report, StoryStep};
 use crate::{
-    scenario::{Edit, Scenario, key},
+    scenario::{Edit, Scenario, setting},
     util::{OrderBy, Pace, limit},
 };
-use alloc::{format, string::String, vec::Vec};
+use alloc::{string::String, vec::Vec};
 use core::cell::RefCell;
 use strum::VariantArray;
 
@@ -63,7 +63,7 @@ impl FaultQuestion {
         let settings = self.faults_by_setting()?;
         // Run a payment for as long as possible, so that a slow one doesn't count as blocked.
         let base = if self.property.is_about_payments() {
-            self.base.with_edit(&Edit::written(key::UNTIL, format!("{}ns", limit::PAYMENT_NS.end())))?
+            self.base.with_edit(&Edit::set(setting::UNTIL, *limit::PAYMENT_NS.end()))?
         } else {
             self.base.clone()
         };

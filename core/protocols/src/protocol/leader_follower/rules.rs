@@ -147,6 +147,13 @@ pub struct Ack {
     pub stage: Stage,
 }
 
+impl Ack {
+    /// Waits until the write is on the disks of those replicas.
+    pub const fn durable(waits: Waits) -> Ack {
+        Ack { waits, stage: Stage::Durable }
+    }
+}
+
 /// The replicas that must have a write before the leader acknowledges it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Waits {

@@ -51,23 +51,22 @@ pub(super) fn span(atom: &str) -> Result<u64, Problem> {
 /// equivalent rules compare as equal.
 pub(in crate::scenario) fn read_ack(value: &str) -> Result<Ack, Problem> {
     type Read = fn(&mut Atoms<'_>) -> Result<Ack, Problem>;
-    const fn durable(waits: Waits) -> Ack {
-        Ack { waits, stage: Stage::Durable }
-    }
     const KINDS: [(&str, Read); 10] = [
-        (ASYNC, |_| Ok(durable(Waits::Leader))),
-        (OFF, |_| Ok(durable(Waits::Nothing))),
-        (SEMI, |atoms| atoms.read(("a number of followers", "1"), followers).map(Waits::Any).map(durable)),
+        (ASYNC, |_| Ok(Ack::durable(Waits::Leader))),
+        (OFF, |_| Ok(Ack::durable(Waits::Nothing))),
+        (SEMI, |atoms| {
+            atoms.read(("a number of followers", "1"), followers).map(Waits::Any).map(Ack::durable)
+        }),
         (SYNC, |atoms| {
             let follower = atoms.read_next(node_id)?;
-            Ok(durable(follower.map_or(Waits::All, Waits::Named)))
+            Ok(Ack::durable(follower.map_or(Waits::All, Waits::Named)))
         }),
-        (QUORUM, |_| Ok(durable(Waits::Majority))),
+        (QUORUM, |_| Ok(Ack::durable(Waits::Majority))),
         (IN_SYNC, |_| Ok(Ack { waits: Waits::InSync, stage: Stage::Written })),
         (STAGES[0].0, |atoms| read_remote(atoms, STAGES[0].1)),
         (STAGES[1].0, |atoms| read_remote(atoms, STAGES[1].1)),
-        (ANY, |atoms| read_listed(atoms, Waits::AnyOf).map(durable)),
-        (FIRST, |atoms| read_listed(atoms, Waits::FirstOf).map(durable)),
+        (ANY, |atoms| read_listed(atoms, Waits::AnyOf).map(Ack::durable)),
+        (FIRST, |atoms| read_listed(atoms, Waits::FirstOf).map(Ack::durable)),
     ];
     let mut atoms = Atoms::of(value);
     let read = atoms.read((ASYNC, ASYNC), |atom| one_of(atom, &KINDS))?;

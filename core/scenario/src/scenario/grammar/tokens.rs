@@ -72,24 +72,18 @@ pub(in crate::scenario) fn write_tokens(cluster: &Cluster) -> String {
     write_map(&cluster.tokens, |tokens| tokens.iter().map(write).collect::<Vec<_>>().join("."))
 }
 
-/// The default of Cassandra's `allocate_tokens_for_local_replication_factor`.
-const BALANCED_REPLICAS: u32 = 3;
-
 /// Reads `hash` or `balanced`. A suffix, as in `balanced.2`, sets the replica count to balance for.
 pub(in crate::scenario) fn read_token_rule(value: &str) -> Result<TokenRule, Problem> {
     match value.strip_prefix("balanced.") {
         Some(replicas) => number(replicas, 1..=MAX_REPLICAS).map(TokenRule::Balanced),
-        None => one_of(
-            value,
-            &[("hash", TokenRule::Hashed), ("balanced", TokenRule::Balanced(BALANCED_REPLICAS))],
-        ),
+        None => one_of(value, &[("hash", TokenRule::Hashed), ("balanced", TokenRule::BALANCED)]),
     }
 }
 
 pub(in crate::scenario) fn write_token_rule(rule: TokenRule) -> String {
     match rule {
         TokenRule::Hashed => "hash".into(),
-        TokenRule::Balanced(BALANCED_REPLICAS) => "balanced".into(),
+        TokenRule::BALANCED => "balanced".into(),
         TokenRule::Balanced(replicas) => format!("balanced.{replicas}"),
     }
 }

@@ -38,7 +38,13 @@ impl<T> Key<T> {
         Key { name, number: None, get, write }
     }
 
-    /// The same setting of one setup or hot spot, counted from 1. For a cluster, 0 is the one before the change, and 2 the one
+    /// The same setting of the hot spot with this index.
+    #[must_use]
+    pub const fn of_case(self, index: usize) -> Self {
+        if index == 0 { self } else { self.of(index + 1) }
+    }
+
+    /// The same setting of one setup, counted from 1. For a cluster, 0 is the one before the change, and 2 the one
     /// that it is compared with.
     #[must_use]
     pub const fn of(self, number: usize) -> Self {

@@ -7,14 +7,17 @@ use crate::{
     view::{BarItem, Choice, ControlGroup},
 };
 use quorate_model::{
-    scenario::{Action, Edit, Scenario, When, key},
+    scenario::{Action, CommitStory, Edit, Scenario, When, key, setting},
     transactions::{Moment, Party},
     util::{Named, SECOND_NS},
 };
 use quorate_story_figure::plot::payment::{Step, Story};
 
-const METHODS: [(&str, &str); 3] =
-    [("two-phase", "two-phase commit"), ("saga", "a saga"), ("steps", "two steps, without a log")];
+const METHODS: [(CommitStory, &str); 3] = [
+    (CommitStory::TwoPhase, "two-phase commit"),
+    (CommitStory::Saga, "a saga"),
+    (CommitStory::Steps, "two steps, without a log"),
+];
 const DOWN_NS: u64 = 5 * SECOND_NS;
 
 pub(super) fn controls(_: &Scenario) -> Vec<ControlGroup> {
@@ -24,9 +27,9 @@ pub(super) fn controls(_: &Scenario) -> Vec<ControlGroup> {
 pub(super) fn bar(scenario: &Scenario) -> Vec<BarItem> {
     let now = METHODS
         .iter()
-        .find(|(value, _)| *value == scenario.setting(key::COMMIT))
+        .find(|(value, _)| *value == scenario.get(setting::COMMIT))
         .map_or("", |(_, label)| label);
-    let methods = METHODS.map(|(value, label)| Choice::new(label, [Edit::written(key::COMMIT, value)]));
+    let methods = METHODS.map(|(value, label)| Choice::new(label, [Edit::set(setting::COMMIT, value)]));
     vec![
         BarItem::Kind,
         BarItem::words(" with "),
@@ -42,9 +45,9 @@ pub(super) fn suggestions(scenario: &Scenario) -> Vec<Choice> {
         "Crash the coordinator after the vote",
         [adding(scenario, When::Moment(Moment::AfterTheVote), crash)],
     );
-    let others = METHODS.iter().filter(|(value, _)| *value != scenario.setting(key::COMMIT));
-    let others =
-        others.map(|(value, label)| Choice::new(format!("Use {label}"), [Edit::written(key::COMMIT, value)]));
+    let others = METHODS.iter().filter(|(value, _)| *value != scenario.get(setting::COMMIT));
+    let others = others
+        .map(|(value, label)| Choice::new(format!("Use {label}"), [Edit::set(setting::COMMIT, *value)]));
     (!has_crash).then_some(crash).into_iter().chain(others).collect()
 }
 

@@ -5,8 +5,7 @@ use crate::{quorums::text, text::lower, view::Choice};
 use quorate_model::{
     pbs::Model,
     quorum::Quorum,
-    scenario::{Edit, LatencySource, key},
-    util::Named,
+    scenario::{Edit, LatencySource, setting},
 };
 
 /// If reads can miss writes, suggests raising R or W by one. Otherwise suggests W=1, with R=1 and with R=N. The last suggestion
@@ -23,7 +22,8 @@ pub fn next(source: LatencySource, now: Quorum) -> Vec<Choice> {
     let mut choices: Vec<_> =
         quorums.into_iter().map(|to| Choice::new(text::take(to), Edit::quorum(to))).collect();
     let model = other_model(source);
-    choices.push(Choice::new(format!("Try {}", lower(label(model))), [Edit::written(key::WARS, model.id())]));
+    choices
+        .push(Choice::new(format!("Try {}", lower(label(model))), [Edit::set(setting::WARS, Some(model))]));
     choices
 }
 

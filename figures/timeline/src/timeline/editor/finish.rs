@@ -4,7 +4,7 @@ use crate::player::scrub_step_ns;
 use quorate_model::{
     failure_detector::Detector,
     results::{Run, Runner},
-    scenario::{Edit, Load, Pane, Scenario, key},
+    scenario::{Edit, Load, Pane, Scenario, setting},
     trace::{EventKind, Trace},
     util::limit,
 };
@@ -19,7 +19,7 @@ pub fn finished(run: &Run, next: &Scenario, simulate: fn(&Scenario) -> Vec<Trace
     if before == after && (run.scenario().now(), run.scenario().raft()) == (next.now(), next.raft()) {
         return None;
     }
-    let lasting = |ns: u64| Edit::written(key::UNTIL, format!("{}ns", ns.min(limit::SIM_NS)));
+    let lasting = |ns: u64| Edit::set(setting::UNTIL, ns.min(limit::SIM_NS));
     let is_story = (before.script_lines(), before.links(), before.wan_ns())
         != (after.script_lines(), after.links(), after.wan_ns());
     let longer = (is_story && before.until_ns() == after.until_ns()).then(|| {
@@ -35,7 +35,7 @@ pub fn finished(run: &Run, next: &Scenario, simulate: fn(&Scenario) -> Vec<Trace
         (needed_ns + margin_ns / 2 > after.until_ns())
             .then(|| lasting((needed_ns + margin_ns).next_multiple_of(step_ns)))
     });
-    let to_end = (run.scenario().view().at_ns == next.view().at_ns).then(|| Edit::written(key::AT, "end"));
+    let to_end = (run.scenario().view().at_ns == next.view().at_ns).then(|| Edit::set(setting::AT, None));
     let next = longer
         .flatten()
         .into_iter()

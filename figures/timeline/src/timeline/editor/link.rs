@@ -10,7 +10,7 @@ use crate::{
     view::Choice,
 };
 use quorate_model::{
-    scenario::{Edit, Verb, key},
+    scenario::{Edit, Verb, key, setting},
     trace::{ActorAt, MessageAt},
 };
 
@@ -36,7 +36,7 @@ impl Setting {
     fn edit(&self, ns: u64) -> Edit {
         match self {
             Setting::Link(ends) => Edit::set_item(key::LINK, ends, format!("const.{ns}ns")),
-            Setting::Distance => Edit::written(key::WAN, format!("{ns}ns")),
+            Setting::Distance => Edit::set(setting::WAN, Some(ns)),
         }
     }
 }

@@ -50,13 +50,13 @@ pub fn keep(scenario: &Scenario, mode: usize) -> Vec<Edit> {
 /// The edits that leave these modes, in ascending order. Each keeps the cluster and the clients that it runs with.
 fn only(scenario: &Scenario, kept: &[usize]) -> Vec<Edit> {
     let moved = kept.iter().enumerate().flat_map(|(to, from)| copy(scenario, *from, scenario, to));
-    let mut edits: Vec<Edit> = moved.chain([Edit::written(key::MODES, kept.len())]).collect();
+    let mut edits: Vec<Edit> = moved.chain([Edit::set(setting::MODES, kept.len() as u32)]).collect();
     edits.extend([key::LABELS, key::EXPECT].into_iter().filter_map(|key| renumbered(scenario, key, kept)));
     edits.extend((scenario.has_other_cluster(1) && kept != [0, 1]).then_some(Edit::Compare(None)));
     let Ok(mut edited) = scenario.with_edits(&edits) else { return edits };
     let first = scenario.only_mode(kept[0]);
     for key in scenario.shared_settings().map(|setting| setting.key).chain(["show"]) {
-        let edit = Edit::written(key, first.setting(key));
+        let edit = Edit::copy(key, &first);
         if edited.setting(key) != first.setting(key)
             && let Ok(next) = edited.with_edit(&edit)
         {
@@ -67,7 +67,7 @@ fn only(scenario: &Scenario, kept: &[usize]) -> Vec<Edit> {
     let own = (1..).zip(&kept[1..]).fold(edited.clone(), |all, (to, from)| {
         all.with_setup(to, &scenario.only_mode(*from), scenario.has_other_cluster(*from))
     });
-    edits.extend((own != edited).then(|| Edit::written(key::OWN, own.setting(key::OWN))));
+    edits.extend((own != edited).then(|| Edit::copy(key::OWN, &own)));
     edits
 }
 
@@ -117,7 +117,7 @@ pub(in crate::timeline) fn comparing(scenario: &Scenario) -> Comparing {
     let count = example.modes().len();
     let is_same_kind = example.experiment().traits() == scenario.experiment().traits()
         && example.modes()[0] == scenario.modes()[0];
-    let more = Edit::written(key::MODES, count);
+    let more = Edit::set(setting::MODES, count as u32);
     match scenario.with_edit(&more) {
         Ok(wider) if count > 1 && is_same_kind => Comparing::Start(
             [more]
@@ -139,12 +139,11 @@ pub fn resized(scenario: &Scenario, count: usize) -> Vec<Edit> {
     let is_new = |counts: &(u32, u32)| !now.iter().any(|mode| (mode.quorum.w, mode.quorum.r) == *counts);
     let mut counts =
         [(copies / 2 + 1, copies / 2 + 1), (1, 1), (copies, 1), (1, copies)].into_iter().filter(is_new);
-    let mut edits = vec![Edit::written(key::MODES, count)];
+    let mut edits = vec![Edit::set(setting::MODES, count as u32)];
     for mode in now.len() + 1..=count {
         edits.extend(acks.next().map(|(_, ack)| Edit::written(&key::of(key::ACK, mode), ack)));
         if let Some((w, r)) = counts.next() {
-            edits
-                .extend([Edit::written(&key::of(key::W, mode), w), Edit::written(&key::of(key::R, mode), r)]);
+            edits.extend([Edit::set(setting::W.of(mode), w), Edit::set(setting::R.of(mode), r)]);
         }
     }
     edits

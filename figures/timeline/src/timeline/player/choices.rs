@@ -9,10 +9,10 @@ use crate::{
 };
 use quorate_model::{
     quorum::Quorum,
-    scenario::{Edit, ScriptLine, Verb, key},
+    scenario::{Edit, ScriptLine, Verb, key, setting},
     sim::{Latency, Peer},
     trace::{Actor, Moment, Running},
-    util::{NodeId, OrderBy, Unit},
+    util::{MILLISECOND_NS, NodeId, OrderBy, Unit},
 };
 
 const MS: u64 = 1_000_000;
@@ -79,7 +79,7 @@ fn repair_first(playback: &Playback) -> Option<Choice> {
     lane.spans.requests.iter().find_map(|(op, _)| lane.evidence().stale_copy(op))?;
     let (scenario, edits) = (
         playback.run().scenario(),
-        [Edit::written(key::REPAIR, "merkle"), Edit::written(key::SWEEP, "20ms")],
+        [Edit::written(key::REPAIR, "merkle"), Edit::set(setting::SWEEP, 20 * MILLISECOND_NS)],
     );
     let is_new = scenario.with_edits(&edits).is_ok_and(|edited| edited.modes() != scenario.modes());
     is_new.then(|| Choice::new(format!("Repair replicas every {}", span(20 * MS)), edits))

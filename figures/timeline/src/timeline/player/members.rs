@@ -2,7 +2,7 @@
 
 use crate::{text::short, timeline::sentence::most_nodes, view::Choice};
 use quorate_model::{
-    scenario::{Edit, Scenario, ScriptLine, Verb, key},
+    scenario::{Edit, Scenario, ScriptLine, Verb, setting},
     util::NodeId,
 };
 
@@ -32,7 +32,7 @@ pub fn join(scenario: &Scenario, addition: Edit, at_ns: u64) -> Option<Choice> {
 /// True if the run carries out a choice, once it lasts until `at_ns`.
 fn changes_members(scenario: &Scenario, choice: &Choice, at_ns: u64) -> bool {
     let experiment = scenario.experiment();
-    let until = Edit::written(key::UNTIL, format!("{}ns", experiment.until_ns().max(at_ns)));
+    let until = Edit::set(setting::UNTIL, experiment.until_ns().max(at_ns));
     let Ok(before) = scenario.with_edit(&until) else { return false };
     let fits = |after: &Scenario| after.now().nodes().len() <= most_nodes(scenario) as usize;
     let changes = |scenario: &Scenario| scenario.experiment().member_plan(scenario.now()).changes.len();

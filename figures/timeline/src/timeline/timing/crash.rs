@@ -13,7 +13,7 @@ use crate::{
 use quorate_model::{
     consistency,
     results::Run,
-    scenario::{Edit, Scenario, ScriptLine, Verb, key},
+    scenario::{Edit, Scenario, ScriptLine, Verb, setting},
     trace::StorageKind,
 };
 
@@ -157,9 +157,9 @@ impl CrashTrials {
         let is_short = lanes.iter().map(|lane| lane.trace.events.len()).sum::<usize>() <= MOST_EVENTS;
         let is_free = layout.is_editable() && layout.budget().is_none();
         let index = layout.crash.filter(|_| is_free && is_short && lanes.iter().all(has_one_leader))?;
-        let longer = Edit::written(key::UNTIL, format!("{}ns", 2 * scenario.experiment().until_ns()));
+        let longer = Edit::set(setting::UNTIL, 2 * scenario.experiment().until_ns());
         let calm =
-            scenario.with_edits(&[Edit::RemoveLine(index), Edit::written(key::AT, "end"), longer]).ok()?;
+            scenario.with_edits(&[Edit::RemoveLine(index), Edit::set(setting::AT, None), longer]).ok()?;
         let time_ns =
             |step: u32| layout.axis.snapped_ns(layout.axis.length * f64::from(step) / f64::from(MOST_TIMES));
         let mut times_ns: Vec<u64> = (0..=MOST_TIMES).map(time_ns).collect();

@@ -6,7 +6,7 @@ use quorate_figures::{
     stage::{Past, Playhead, Stage},
     story::{Pins, Story},
 };
-use quorate_model::scenario::{Edit, Scenario, key};
+use quorate_model::scenario::{Edit, Scenario, setting};
 use std::rc::Rc;
 
 /// With reduced motion, each still stays for this many seconds.
@@ -122,7 +122,7 @@ impl Reel {
         self.is_opening =
             at_ns >= scenario.experiment().until_ns() || Some(at_ns) == scenario.example().view().at_ns;
         // A challenge without a move yet has no fact to show, and its player needs a moment at which a fault still matters.
-        let is_unplayed = scenario.is_challenge() && scenario.setting(key::START) == "none";
+        let is_unplayed = scenario.is_challenge() && scenario.get(setting::START).is_none();
         self.playhead = match (self.is_opening, is_unplayed) {
             (true, true) => Playhead::Still(0),
             (true, false) => self.stage.fact(),
