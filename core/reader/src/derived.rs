@@ -58,7 +58,7 @@ pub(crate) fn site_per_node(scenario: &Scenario, has_line: bool) -> Option<(&'st
 
 /// Our default load is meant for hot spots, and overloads the one node of a move. So that node gets the capacity of the examples.
 fn room_to_move(scenario: &Scenario) -> Option<(&'static str, String)> {
-    if !scenario.shows(Pane::Moving) {
+    if !scenario.is_about(Pane::Moving) || scenario.has_requests() {
         return None;
     }
     let (blank, nodes) = (scenario.example(), scenario.now().nodes().len() as u32);

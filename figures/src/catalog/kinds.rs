@@ -117,7 +117,7 @@ impl Kind {
         };
         let is_unplaced =
             shown.now().scheme() == SchemeKind::Ring && shown.now().placement() == PlacementKind::Walk;
-        let layout = shown.system_layout().into_iter().filter(|_| is_unplaced && self.pane == Pane::Racks);
+        let layout = shown.cluster_layout().into_iter().filter(|_| is_unplaced && self.pane == Pane::Racks);
         let shown = layout.fold(shown, |next, (key, value)| write(next, key, &value));
         // Whoever asks for the ring or the racks wants to see them.
         let shown =

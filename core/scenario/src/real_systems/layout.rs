@@ -96,6 +96,11 @@ impl Scenario {
 }
 
 impl Setups {
+    /// The fields that make this cluster that of its real system, whatever its subject.
+    pub fn cluster_layout(&self) -> Vec<(&'static str, String)> {
+        self.layout(true)
+    }
+
     /// The fields of the system's layout. A run only gets those that it needs, unless the subject is the whole cluster.
     pub(crate) fn layout(&self, is_about_cluster: bool) -> Vec<(&'static str, String)> {
         (self.vocabulary().layout)(self, is_about_cluster)
