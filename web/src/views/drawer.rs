@@ -18,7 +18,6 @@ use crate::{
     controls::{ControlsProps, Settings},
     page::Tab,
 };
-use quorate_figures::timeline::shows_alternative;
 use quorate_figures::{
     text::anchor,
     view::{Headline, Results, View},
@@ -91,7 +90,7 @@ fn why(
             if !is_first { <h2>{ view.title }</h2> }
             <section class="because">
                 <Prose class="again" paragraphs={Vec::from_iter((!second.is_empty()).then(|| second.to_string()))} />
-                if shows_alternative(results) { <h3 class="label">{ "Without this change" }</h3> }
+                if state.shows_what_if() { <h3 class="label">{ "Without this change" }</h3> }
                 if is_first { <Causes /><Checks /> }
                 <Prose paragraphs={because} />
                 { for headline.evidence().into_iter().map(sources) }

@@ -12,7 +12,7 @@ use crate::{
 use quorate_figures::{
     Shared,
     text::words_on_screen,
-    timeline::{editor::modes::end_what_if, shows_alternative},
+    timeline::editor::modes::end_what_if,
     view::{Choice, Results, View, WhatIf},
 };
 use yew::prelude::*;
@@ -42,7 +42,7 @@ pub(super) fn Offer(OfferProps { view, state, results, dispatch, is_question, ro
         settled.replace((results.clone(), explained));
     }
     let offer = use_memo((settled.borrow().clone(), *room), |((results, explained), room)| match explained {
-        _ if shows_alternative(results) => {
+        _ if state.shows_what_if() => {
             card(("before", "Back"), &Choice::new("Take this change back", [end_what_if()]), dispatch)
         }
         Explained::Pending => Html::default(),

@@ -10,6 +10,13 @@ use quorate_model::{
 };
 
 impl State {
+    /// True if the reader has turned to the second run of a "What if". It asks only the scenario, so that a ring loads without the stories.
+    pub fn shows_what_if(&self) -> bool {
+        let scenario = self.scenario();
+        let has_second_run = scenario.alternative().is_some() && is_replicated(scenario);
+        has_second_run && scenario.sight().setup == Some(Runner::drawn_setups(scenario))
+    }
+
     pub(super) fn what_if(&mut self, edits: &[Edit], setup: Option<usize>) {
         let before = self.scenario().clone();
         let ending = before.alternative().map(|_| end_what_if());
