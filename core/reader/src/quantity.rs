@@ -84,6 +84,12 @@ pub(crate) fn count_in_words(word: &str) -> Option<u32> {
 pub(crate) fn number_in_words(words: &str) -> Option<u32> {
     const TEENS: &str = "thirteen fourteen fifteen sixteen seventeen eighteen nineteen";
     const TENS: &str = "twenty thirty forty fifty sixty seventy eighty ninety hundred";
+    const AMOUNTS: [(&str, u32); 5] =
+        [("couple", 2), ("pair", 2), ("half a dozen", 6), ("dozen", 12), ("two dozen", 24)];
+    let amount = words.strip_prefix("a ").unwrap_or(words);
+    if let Some((_, count)) = AMOUNTS.iter().find(|(own, _)| own.eq_ignore_ascii_case(amount)) {
+        return Some(*count);
+    }
     let find = |all: &str, word: &str| {
         (0..).zip(all.split(' ')).find(|(_, own)| own.eq_ignore_ascii_case(word)).map(|(at, _)| at)
     };

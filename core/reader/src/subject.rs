@@ -133,17 +133,20 @@ pub fn is_about_architecture(fields: &Fields, named: &[&str]) -> bool {
     scenario.setup_count() == 1 && (is_authors_figure || has_empty_run && is_at_rest)
 }
 
-/// Gives a text the architecture picture if it is about that. A ring has no fixed partitions, so a number of them leaves the ring.
+/// Gives a text the architecture picture if it is about that. A ring has no fixed partitions, so a number of them leaves the ring,
+/// unless that would change a run.
 pub(crate) fn choose_architecture(fields: &mut Fields, named: &[&str]) {
     if is_about_architecture(fields, named) {
         fields.set(key::PICTURE, DiagramKind::Architecture.id());
     }
     let is_chosen = fields.get(key::PICTURE) == Some(DiagramKind::Architecture.id());
-    if is_chosen
-        && fields.get(key::PARTS).is_some()
-        && fields.get(key::SCHEME).or(fields.get(key::SYS)).is_none()
-    {
-        fields.set(key::SCHEME, SchemeKind::Slots.id());
+    let has_only_count =
+        fields.get(key::PARTS).is_some() && fields.get(key::SCHEME).or(fields.get(key::SYS)).is_none();
+    if is_chosen && has_only_count {
+        let scenario = fields.parse().scenario;
+        if !scenario.has_requests() && !scenario.asks() {
+            fields.set(key::SCHEME, SchemeKind::Slots.id());
+        }
     }
 }
 

@@ -117,6 +117,8 @@ fn a_number_in_words_counts_nodes() {
     for (typed, own) in [
         ("nodes: four", "nodes: 4"),
         ("nodes: Fifteen", "nodes: 15"),
+        ("nodes: a dozen", "nodes: 12"),
+        ("nodes: half a dozen", "nodes: 6"),
         ("nodes: twenty-four", "nodes: 24"),
         ("nodes before: three\nnodes: twenty", "nodes before: 3\nnodes: 20"),
         ("rack a: two\nrack b: three", "rack a: 2\nrack b: 3"),

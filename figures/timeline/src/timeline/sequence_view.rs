@@ -8,7 +8,7 @@ use crate::{
     view::{Entry, Explanation, Headline, Results, View},
 };
 use quorate_model::{
-    scenario::{Alternative, Scenario},
+    scenario::{Alternative, Scenario, key},
     trace::{OpAt, Operation, Trace},
 };
 
@@ -39,7 +39,15 @@ fn alternative_title<'a>(
             scenario.vocabulary().setting(key).map(|(setting, _)| text::setting_title(setting, value))
         }
     });
-    title.filter(|_| other_titles.any(|other| other == own)).unwrap_or_else(|| own.into())
+    // A setup by itself is named after whom its requests wait for.
+    let says_the_change = matches!(
+        scenario.alternative(),
+        Some(Alternative::With { key, .. }) if [key::ACK, key::W, key::R, key::WL, key::RL].contains(&key.as_str())
+    );
+    if says_the_change && other_titles.all(|other| other != own) {
+        return own.into();
+    }
+    title.unwrap_or_else(|| own.into())
 }
 
 /// The story of one setup. If there is exactly one other, its story comes too, with its title.

@@ -79,6 +79,10 @@ fn still_fitting(before: &Scenario, next: &Scenario, sight: &Sight) -> Sight {
     if sight.setup.is_some() && tabs(before) != tabs(next) {
         sight.setup = None;
     }
+    // A "What if" could hide the effect of a new rule, so the picture turns to the run that has it.
+    if before.alternative().is_some() && before.modes() != next.modes() {
+        sight.setup = None;
+    }
     // The ring is then about the change of its cluster.
     let has_other_cluster = before.now() != next.now() || before.before() != next.before();
     if has_other_cluster && sight.spotlight != Spotlight::Ring {
@@ -137,6 +141,13 @@ mod tests {
         assert_eq!(typed.scenario().sight().setup, Some(1));
         let alone = typed.after(&Action::Edit(Edit::set(setting::MODES, 1)));
         assert_eq!(alone.scenario().sight().setup, None);
+    }
+
+    #[test]
+    fn a_new_rule_turns_from_a_what_if_to_the_run_that_has_it() {
+        let cured = State::open("v=2&s=booking&whatif=ack.semi.1&tab=2");
+        assert!(cured.shows_what_if());
+        assert!(!cured.after(&Action::Edit(Edit::written(key::ACK, "sync"))).shows_what_if());
     }
 
     #[test]
