@@ -17,7 +17,7 @@ use crate::plan::{self, Need};
 use crate::{PAGE, generate};
 
 /// More files would waste fewer bytes, but each takes a request, and compresses worse.
-const FILES: usize = 66;
+const FILES: usize = 80;
 
 const AFTER_UPDATE: &str =
     "after an update of Rust or wasm-bindgen, look for a new version of wasm_split_cli_support";
